@@ -86,7 +86,8 @@ func TestBadInputEndsWithAnExplanationAndARecording(t *testing.T) {
 			`^fatal error: .*panic: new`},
 		"exit that may be anyone's": {func(c *Cluster, _ *Node) { c.Do("crash bank"); time.Sleep(time.Second); os.Exit(3) },
 			`^run aborted: a crashed host or a running one ended the test process \(exit status 3\)`},
-		"save point of a restart": {do("restart bank after-save=k"), `{.*c.Do.*}: .*expected crash HOST before-save=KEY`},
+		"save point of a restart": {do("restart bank after-save=k"), `{.*c.Do.*}: .*expected crash HOST .*before-save=KEY`},
+		"misspelled save point":   {do("crash bank beforesave=k"), `{.*c.Do.*}: .*unexpected option beforesave; .*before-save=KEY`},
 		"negative skip":           {do("crash bank after-save=k skip=-1"), `{.*c.Do.*}: .*number of saves from 0`},
 		"panic in a shutdown hook": {func(c *Cluster, n *Node) {
 			context.AfterFunc(n.Context(), func() { panic("hook") })

@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"strings"
 
+	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/history"
 	"quorumlab/protocols/internal/recording"
@@ -40,6 +41,12 @@ func (r *result) failure() string {
 	return r.verdict.Title + ": " + numbers.ReplaceAllString(r.verdict.Text, "N")
 }
 
+// passed is also true of a run in which nothing got through, which only all seeds together can be failed for.
+func (r *result) passed() bool { return r.verdict.Outcome == history.Holds || r.verdict.Idle }
+
+// failedAt requires a failure.
+func (r *result) failedAt() engine.Time { return r.recording.Steps[r.verdict.Step].At }
+
 func (s *supervisor) mustCheck(seed uint64) *result {
 	s.t.Helper()
 	r, err := s.check(seed)
@@ -47,49 +54,6 @@ func (s *supervisor) mustCheck(seed uint64) *result {
 		s.t.Fatalf("simtest: %v", err)
 	}
 	return r
-}
-
-// check returns a seed's result, without the failures that are the simulator's doing.
-//
-// After a crash at a Save, the goroutine that called it runs on, although its later saves are void. If the test counts them in shared
-// memory, it then fails on correct code. So such a failure stands only if it also occurs when those goroutines end at their void Save.
-// That is not the default, because they may leave a mutex locked.
-func (s *supervisor) check(seed uint64) (*result, error) {
-	r, err := s.complete(trial{Plan: world.Plan{Seed: seed}, exact: s.Exact})
-	if err != nil || r.failure() == "" || !r.notes.LostSave {
-		return r, err
-	}
-	halting := r.trial
-	halting.HaltAtSave = true
-	halted, err := s.complete(halting)
-	if err != nil {
-		return nil, err
-	}
-	passed := halted.verdict.Outcome == history.Holds || halted.verdict.Idle
-	switch {
-	case halted.failure() != "" && halted.exact == r.exact:
-		return halted, nil
-	case !passed || s.recurs(r.failure(), halting):
-		return r, nil
-	}
-	return halted, nil
-}
-
-// recurs reports whether some seed has this failure. One rerun can't rule it out, because Go's scheduler differs between runs.
-func (s *supervisor) recurs(failure string, t trial) bool {
-	if s.ruledOut[failure] {
-		return false
-	}
-	for t.Seed = 1; t.Seed <= defaultRuns; t.Seed++ {
-		if r, err := s.complete(t); err == nil && r.failure() == failure {
-			return true
-		}
-	}
-	if s.ruledOut == nil {
-		s.ruledOut = map[string]bool{}
-	}
-	s.ruledOut[failure] = true
-	return false
 }
 
 // complete runs a trial, and runs it again in another way if the simulator could not finish it.

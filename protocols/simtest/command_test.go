@@ -77,7 +77,7 @@ func TestWhatGoTestPrints(t *testing.T) {
 		{[]string{"-fixture=empty"}, false, `not checked, in 2 runs\n.*no host received any data.*wait for its clients`},
 		{[]string{"-fixture=setup"}, false, `before TestFixture called Run.*runs again for each seed.*file exists`},
 		{[]string{"-simtest.keep", "-simtest.runs=3", "-test.v"}, true, `3 runs passed.*no assertion failed\n.*saved: \S+TestFixture-3.txt`},
-		{[]string{"-fixture=torn"}, false, `add up to -1.*regression test \(1 of \d+ faults?; it failed with seed \d\d?\):\n *// In place of c.RandomFaults\(10 \* time.Second\):\n` +
+		{[]string{"-fixture=torn"}, false, `add up to -1.*regression test \(1 of \d+ faults?\):\n *// In place of c.RandomFaults\(10 \* time.Second\):\n` +
 			` *time.Sleep\(.*\)\n *c.Do\("crash bank .*(after-save=alice|before-save=bob).*"\)\n *time.Sleep\(.*\)\n *c.Do\("restart bank"\)\n`},
 		{[]string{"-simtest.time=1ns", "-test.v"}, true, `tried seeds 1\d{9} to 1\d{9}\n.* runs? passed`},
 		{[]string{"-simtest.time=1h", "-simtest.runs=3", "-test.v"}, true, `tried seeds 1\d{9} to .* 3 runs passed`},

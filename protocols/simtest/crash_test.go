@@ -6,9 +6,11 @@ import (
 	"net"
 	"net/http"
 	"os"
+	"regexp"
 	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -105,23 +107,37 @@ func TestRandomCrashesFindBugsAtASaveAndPassCorrectCode(t *testing.T) {
 			n.Save("effect", []byte(order))
 			l.add(order, 1)
 			n.Save(order, []byte{})
-		}), "applied 2 times"},
+		}), "applied [2-9] times"},
 		"counted after a Save that the crash made void": {withLedger(func(n *Node, _ http.ResponseWriter, order string) {
 			n.Save("intent", []byte(order))
 			n.Save(order, []byte{})
 			l.add(order, 1)
 		}), ""},
+		"counted after a Save, with a gauge around it": {func(c *Cluster) {
+			var inFlight atomic.Int32
+			l.run(c, func(n *Node, _ http.ResponseWriter, order string) {
+				inFlight.Add(1)
+				n.Save(order, []byte{})
+				l.add(order, 1)
+				inFlight.Add(-1)
+			})
+			if inFlight.Load() != 0 {
+				c.Failf("a request is still in flight")
+			}
+		}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			s, got := supervise(t, Options{}, c.test), ""
 			for seed := uint64(1); seed <= 30 && got == ""; seed++ {
-				got = s.mustCheck(seed).verdict.Text
+				if r := s.mustCheck(seed); !r.passed() {
+					got = r.verdict.Text
+				}
 			}
-			if !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
+			if !regexp.MustCompile(c.want).MatchString(got) || (got == "") != (c.want == "") {
 				t.Errorf("got %q, want %q", got, c.want)
 			}
-			if strings.HasPrefix(name, "counted") && len(s.ruledOut) == 0 {
+			if strings.HasSuffix(name, "void") && !s.haltFirst {
 				t.Error("no seed needed a rerun")
 			}
 		})

@@ -13,7 +13,6 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/protocols/history"
 	"quorumlab/protocols/simtest/internal/evidence"
 )
 
@@ -99,12 +98,11 @@ func TestAPassThatCheckedNothingIsNotChecked(t *testing.T) {
 			keepPosting(c, "http://shop/")
 			faults(c)
 		}, want: "^every response of bank"},
-		"404 on purpose": {test: func(c *Cluster) {
-			respond(c, "bank", 404)
-			callFewTimes(c, "user")
-			time.Sleep(time.Second)
-			c.Reached("missing")
-		}, reach: []string{"missing"}, want: `passed.*\nreached "missing" in 8 runs`},
+		"404 on purpose": {test: func(c *Cluster) { respond(c, "bank", 404); keepPosting(c, "http://bank/"); faults(c) },
+			reach: []string{"404 Not Found"}, want: "passed"},
+		"404 with another state": {test: func(c *Cluster) { respond(c, "bank", 404); keepPosting(c, "http://bank/"); faults(c); c.Reached("end") },
+			reach: []string{"end"}, want: "^every response of bank"},
+		"no restart on purpose": {test: hangAfterRestart, reach: []string{"no recovery"}, want: "passed"},
 		"500": {test: func(c *Cluster) { respond(c, "bank", 500); keepPosting(c, "http://bank/"); faults(c) },
 			want: "^every response was an error, such as 500"},
 		"503 without faults": {test: func(c *Cluster) { respond(c, "bank", 503); callFewTimes(c, "user"); time.Sleep(time.Second) }, want: "passed"},
@@ -173,7 +171,7 @@ func judge(s *supervisor, mustReach []string) string {
 	var passed evidence.Totals
 	for seed := range uint64(8) {
 		r := s.mustCheck(seed + 1)
-		if r.verdict.Outcome != history.Holds && !r.verdict.Idle {
+		if !r.passed() {
 			return r.verdict.Text
 		}
 		passed.Add(r.recording, r.verdict, r.notes)

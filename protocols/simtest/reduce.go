@@ -38,7 +38,7 @@ func (s *supervisor) reportWithFaults(which string, failed *result) string {
 		limit = min(limit, time.Until(deadline)/2)
 	}
 	r := &reducer{supervisor: s, failure: failed.failure(), best: failed.trial, seeds: fewSeeds, end: time.Now().Add(limit)}
-	failedAt := time.Duration(failed.recording.Steps[failed.verdict.Step].At) * time.Microsecond
+	failedAt := time.Duration(failed.failedAt()) * time.Microsecond
 	return s.report(which, failed, r.regressionTest(failed.notes.Script.Until(failedAt)))
 }
 
@@ -50,19 +50,19 @@ func (r *reducer) regressionTest(all world.Script) string {
 	if !repeats && !r.try(all.Last(1)) && !r.try(all.Last(2)) && !r.try(all) {
 		return "faults (these lines did not repeat the failure, so it also depends on scheduling):\n" + doLines(all)
 	}
-	needed := r.reduce()
-	stopped := ""
+	title := fmt.Sprintf("regression test (%d of %s", r.reduce(), say.Count(len(all.Faults()), "fault", "faults"))
 	if r.outOfTime() {
-		stopped = ", maybe more than it needs"
+		title += ", maybe more than it needs"
 	}
 	// The test will have the usual seeds, so one of those should fail.
-	usual := cmp.Or(r.Runs, defaultRuns)
-	seed := fmt.Sprint("-simtest.seed=", r.best.Seed)
-	if r.best.Seed <= uint64(usual) || r.trySeeds(r.best.Script, 1, uint64(usual)) {
-		seed = fmt.Sprint("seed ", r.best.Seed)
+	usual := uint64(cmp.Or(r.Runs, defaultRuns))
+	if r.best.Seed > usual && !r.trySeeds(r.best.Script, 1, usual) {
+		title += fmt.Sprint("; run it with -simtest.seed=", r.best.Seed)
 	}
-	return fmt.Sprintf("regression test (%d of %s%s; it failed with %s):\n%s",
-		needed, say.Count(len(all.Faults()), "fault", "faults"), stopped, seed, doLines(r.best.Script))
+	if len(r.MustReach) > 0 {
+		title += "; leave out Options.MustReach"
+	}
+	return title + "):\n" + doLines(r.best.Script)
 }
 
 // reduce removes faults until each one that is left is needed, and returns their number.

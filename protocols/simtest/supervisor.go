@@ -38,7 +38,8 @@ type supervisor struct {
 	host    *exact.Host // nil until a run needs it
 	hostErr error
 
-	ruledOut   map[string]bool // failures that don't recur with Plan.HaltAtSave
+	haltFirst  bool     // see check
+	ruledOut   []string // failures that occur in only one of its two ways
 	mutexRuns  int
 	mutexPlace string
 }

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"quorumlab/protocols/engine/say"
-	"quorumlab/protocols/history"
 	"quorumlab/protocols/internal/recording"
 	"quorumlab/protocols/simtest/internal/evidence"
 	"quorumlab/protocols/simtest/internal/world"
@@ -29,7 +28,7 @@ func (j *job) trySeeds() {
 	runs := 0
 	for ; more(runs) || runs < enoughRuns && j.mayBeLuck(&passed, last); runs++ {
 		last = s.mustCheck(first + uint64(runs))
-		if last.verdict.Outcome != history.Holds && !last.verdict.Idle {
+		if !last.passed() {
 			j.t.Fatal(s.reportWithFaults(fmt.Sprint("seed ", last.Seed), last))
 		}
 		passed.Add(last.recording, last.verdict, last.notes)
@@ -73,7 +72,7 @@ func (j *job) reportGap(gap *evidence.Gap, runs int) string {
 		events[0] = fmt.Sprintf("last events of seed %d:", r.Seed)
 		lines = append(lines, events...)
 	}
-	if !r.Check().Idle {
+	if !r.Check().Idle && r.Failure() == nil {
 		endWith(r, world.Abort("%s\n%s", gap.Text, gap.Advice))
 	}
 	return "not checked, in " + say.Count(runs, "run", "runs") + "\n  " + strings.Join(lines, "\n  ") + "\n" +

@@ -12,6 +12,9 @@ import (
 	"quorumlab/protocols/simtest/internal/world"
 )
 
+// tlsAlert is the label of a message that ends a handshake.
+const tlsAlert = "TLS alert"
+
 // grace is how long a restarted server may take before its silence counts against it.
 const grace = engine.Time(engine.Second)
 
@@ -25,23 +28,35 @@ type Totals struct {
 
 	random              bool // some run called RandomFaults
 	faults, met, atSave int
-	crashBetweenTraffic bool // some server received data both before a crash and after it
-	missedSaves         []string
-	reached             map[string]int // runs, by state
-	hosts               []*host        // in the order of their declaration
-	opsRecover          bool           // some operation succeeded after a restart
-	failedOp            example        // one failed in the calm after a restart
+	crashBetweenTraffic bool            // some server received data both before a crash and after it
+	missedSaves         map[string]int  // runs, by line
+	errors              map[string]bool // the names of error responses
+	reached             map[string]int  // runs, by state
+	hosts               []*host         // in the order of their declaration
+	opsRecover          bool            // some operation succeeded after a restart
+	failedOp            example         // one failed in the calm after a restart
 }
 
 // An example is a run that shows a gap, with a detail for its description.
 type example struct {
 	run    *recording.Recording
 	detail string
+	name   string // of the error response, if it is about one
 }
 
 func (e *example) keepFirst(r *recording.Recording, detail string) {
 	if e.run == nil {
-		*e = example{r, detail}
+		*e = example{run: r, detail: detail}
+	}
+}
+
+func (e *example) keepFirstError(r *recording.Recording, response *recording.Event) {
+	if e.run != nil {
+		return
+	}
+	*e = example{run: r, detail: response.Name, name: response.Name}
+	if response.Text != "" {
+		e.detail += " (" + response.Text + ")"
 	}
 }
 
@@ -74,15 +89,13 @@ func (t *Totals) Add(r *recording.Recording, v recording.Verdict, notes world.No
 func (t *Totals) addNotes(notes world.Notes) {
 	t.random = t.random || notes.Script != nil
 	if t.reached == nil {
-		t.reached = map[string]int{}
+		t.reached, t.missedSaves, t.errors = map[string]int{}, map[string]int{}, map[string]bool{}
 	}
 	for _, state := range notes.Reached {
 		t.reached[state]++
 	}
-	for _, line := range notes.MissedSaves {
-		if !slices.Contains(t.missedSaves, line) {
-			t.missedSaves = append(t.missedSaves, line)
-		}
+	for _, line := range slices.Compact(slices.Sorted(slices.Values(notes.MissedSaves))) {
+		t.missedSaves[line]++
 	}
 }
 
@@ -169,19 +182,22 @@ func (w *walk) receive(p *process, s *recording.Step, m *recording.Message) {
 
 func (w *walk) sent(p *process, e *recording.Event) {
 	p.recovered = p.recovered || p.restarted && e.Role.IsData()
+	if e.Role == recording.Error {
+		w.errors[e.Name] = true
+	}
 	switch {
 	case e.Role == recording.Response:
 		p.succeeded = true
 	case e.Role != recording.Error:
-	case e.Name == "TLS alert":
+	case e.Name == tlsAlert:
 		p.alert.keepFirst(w.Recording, e.To)
 		w.processes[e.To].alert.keepFirst(w.Recording, p.Name)
 	case isUnrouted(e):
-		p.unrouted.keepFirst(w.Recording, describe(e))
-		p.firstError.keepFirst(w.Recording, describe(e))
+		p.unrouted.keepFirstError(w.Recording, e)
+		p.firstError.keepFirstError(w.Recording, e)
 	default:
 		p.refused = true
-		p.firstError.keepFirst(w.Recording, describe(e))
+		p.firstError.keepFirstError(w.Recording, e)
 	}
 }
 
@@ -189,13 +205,6 @@ func (w *walk) sent(p *process, e *recording.Event) {
 func isUnrouted(e *recording.Event) bool {
 	status, _, _ := strings.Cut(e.Name, " ")
 	return slices.Contains([]string{"404", "405", "501", "Unimplemented"}, status) || strings.Contains(e.Text, "rpc: can't find ")
-}
-
-func describe(e *recording.Event) string {
-	if e.Text == "" {
-		return e.Name
-	}
-	return e.Name + " (" + e.Text + ")"
 }
 
 func (w *walk) endProcess(p *process, at engine.Time) {

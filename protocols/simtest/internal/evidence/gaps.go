@@ -16,19 +16,23 @@ type Gap struct {
 	Text   string               // one line
 	Advice string               // one or more lines
 	Run    *recording.Recording // shows it
+
+	state string // in Options.MustReach, it says that the test is about this; "" if none can be
 }
 
 // Gap returns the most basic gap, or nil. mustReach has the states that some run must have reached.
 func (t *Totals) Gap(mustReach []string) *Gap {
-	missing := slices.DeleteFunc(slices.Clone(mustReach), func(state string) bool { return t.reached[state] > 0 })
-	rules := []func() *Gap{t.handshakesFail, t.noHandlerRuns, t.onlyErrors, t.nothingGetsThrough, t.neverRecovers, t.faultsMissTraffic}
-	if len(mustReach) > 0 && len(missing) == 0 && !t.random { // a scripted test may be about an error, and has said so
-		rules = []func() *Gap{t.nothingGetsThrough}
-	}
-	for _, rule := range rules {
-		if gap := rule(); gap != nil {
-			return gap
+	gaps := slices.Concat(t.handshakesFail(), t.noHandlerRuns(), t.onlyErrors(), t.nothingGetsThrough(), t.neverRecovers(), t.faultsMissTraffic())
+	missing := slices.DeleteFunc(slices.Clone(mustReach), func(state string) bool { return t.reached[state] > 0 || t.errors[state] })
+	for _, gap := range gaps {
+		if gap.state == "" {
+			return &gap
 		}
+		if !slices.Contains(mustReach, gap.state) {
+			gap.Advice += fmt.Sprintf("\nIf the test is about this, add %q to Options.MustReach.", gap.state)
+			return &gap
+		}
+		missing = slices.DeleteFunc(missing, func(state string) bool { return state == gap.state })
 	}
 	if len(missing) == 0 {
 		return nil
@@ -37,17 +41,10 @@ func (t *Totals) Gap(mustReach []string) *Gap {
 	if states := t.states(); states != "" {
 		advice += "\nThe runs reached " + states + "."
 	}
-	return &Gap{"no run reached " + quoted(missing), advice, t.Last}
+	return &Gap{Text: "no run reached " + quoted(missing), Advice: advice, Run: t.Last}
 }
 
-func (t *Totals) ifIntended() string {
-	if t.random {
-		return ""
-	}
-	return "\nIf the test means this to happen, name it in Options.MustReach."
-}
-
-func (t *Totals) nothingGetsThrough() *Gap {
+func (t *Totals) nothingGetsThrough() []Gap {
 	if t.idleRuns < t.runs {
 		return nil
 	}
@@ -56,63 +53,65 @@ func (t *Totals) nothingGetsThrough() *Gap {
 		advice = "Hosts must connect with Node.DialContext or Node.HTTPClient. The run ends when the function given to Run returns\n" +
 			"(here at " + recording.Seconds(t.idle.run.End) + "), so let it call RandomFaults, sleep, or wait for its clients."
 	}
-	return &Gap{t.idle.detail, advice, t.idle.run}
+	return []Gap{{Text: t.idle.detail, Advice: advice, Run: t.idle.run}}
 }
 
-func (t *Totals) handshakesFail() *Gap {
+func (t *Totals) handshakesFail() (gaps []Gap) {
+	const advice = "A run's clock starts at midnight UTC on 2000-01-01, so a certificate must be valid then: create it inside the run.\n" +
+		"Also check its host names, and that the peer trusts it."
 	for _, h := range t.hosts {
-		if h.alert.run != nil && !h.Client && !h.succeeded && !h.calledOthers && h.firstError.run == nil {
-			return &Gap{"every TLS handshake between " + h.alert.detail + " and " + h.Name + " failed",
-				"A run's clock starts at midnight UTC on 2000-01-01, so a certificate must be valid then: create it inside the run.\n" +
-					"Also check its host names, and that the peer trusts it." + t.ifIntended(), h.alert.run}
+		exchanged := h.succeeded || h.calledOthers || h.firstError.run != nil
+		if h.alert.run != nil && !h.Client && !exchanged {
+			gaps = append(gaps, Gap{"every TLS handshake between " + h.alert.detail + " and " + h.Name + " failed", advice, h.alert.run, tlsAlert})
 		}
 	}
-	return nil
+	return gaps
 }
 
-func (t *Totals) noHandlerRuns() *Gap {
+func (t *Totals) noHandlerRuns() (gaps []Gap) {
+	const advice = "The requests may not have reached a handler, so check the path and the method."
 	for _, h := range t.hosts {
-		if h.unrouted.run != nil && !h.succeeded && !h.refused {
-			return &Gap{"every response of " + h.Name + " was an error such as " + h.unrouted.detail,
-				"No request seems to have reached a handler, so check the path and the method." + t.ifIntended(), h.unrouted.run}
+		if e := h.unrouted; e.run != nil && !h.succeeded && !h.refused {
+			gaps = append(gaps, Gap{"every response of " + h.Name + " was an error such as " + e.detail, advice, e.run, e.name})
 		}
 	}
-	return nil
+	return gaps
 }
 
-// onlyErrors leaves tests without random faults alone, because they may be about how a client handles errors.
-func (t *Totals) onlyErrors() *Gap {
+// onlyErrors leaves tests without random faults alone, because they are often about how a client handles errors.
+func (t *Totals) onlyErrors() []Gap {
 	i := slices.IndexFunc(t.hosts, func(h *host) bool { return h.firstError.run != nil })
 	if i < 0 || !t.random || slices.ContainsFunc(t.hosts, func(h *host) bool { return h.succeeded }) {
 		return nil
 	}
-	first := t.hosts[i].firstError
-	return &Gap{"every response was an error, such as " + first.detail + " from " + t.hosts[i].Name,
-		"Make a request succeed without faults first.", first.run}
+	e := t.hosts[i].firstError
+	text := "every response was an error, such as " + e.detail + " from " + t.hosts[i].Name
+	return []Gap{{text, "Make a request succeed without faults first.", e.run, e.name}}
 }
 
-func (t *Totals) neverRecovers() *Gap {
-	advice := "Its start may wait for something that the crashed process still holds, such as a file lock. Release that when\n" +
-		"Node.Context is done, or keep the state in Node.Save." + t.ifIntended()
+func (t *Totals) neverRecovers() (gaps []Gap) {
+	const state = "no recovery"
+	const advice = "A server's start may wait for something that the crashed process still holds, such as a file lock. Release that when\n" +
+		"Node.Context is done, or keep the state in Node.Save."
 	for _, h := range t.hosts {
 		if h.silent.run != nil && h.succeeded && !h.recovered {
-			return &Gap{h.Name + " never responded again after a restart, so nothing checked what it recovers", advice, h.silent.run}
+			gaps = append(gaps, Gap{h.Name + " never responded again after a restart, so nothing checked what it recovers", advice, h.silent.run, state})
 		}
 	}
 	if t.failedOp.run != nil && !t.opsRecover {
-		return &Gap{"no recorded operation succeeded after a restart; one error was: " + engine.Plain(t.failedOp.detail),
-			"Check that the clients reconnect, and that a server can start again. " + advice, t.failedOp.run}
+		text := "no recorded operation succeeded after a restart; one error was: " + engine.Plain(t.failedOp.detail)
+		gaps = append(gaps, Gap{text, "Check that the clients reconnect.\n" + advice, t.failedOp.run, state})
 	}
-	return nil
+	return gaps
 }
 
 // faultsMissTraffic accepts a test that writes, lets servers crash while they are idle, and then reads.
-func (t *Totals) faultsMissTraffic() *Gap {
+func (t *Totals) faultsMissTraffic() []Gap {
 	if !t.random || t.met > 0 || t.crashBetweenTraffic {
 		return nil
 	}
-	return &Gap{"none of the " + say.Count(t.faults, "fault", "faults") + " met any traffic",
-		"Keep the clients busy for as long as RandomFaults runs: let them loop, with a short sleep.", t.Last}
+	const advice = "Keep the clients busy for as long as RandomFaults runs: let them loop, with a short sleep."
+	return []Gap{{Text: "none of the " + say.Count(t.faults, "fault", "faults") + " met any traffic", Advice: advice, Run: t.Last}}
 }
 
 // Summary says what the runs did and checked, in one or more lines.
@@ -132,8 +131,8 @@ func (t *Totals) Summary() string {
 	if t.idleRuns > 0 {
 		text += fmt.Sprintf("\n%s checked nothing, such as seed %d: %s", say.Count(t.idleRuns, "run", "runs"), t.idle.run.Seed, t.idle.detail)
 	}
-	for _, line := range t.missedSaves {
-		text += fmt.Sprintf("\nDo(%q) found no such Save in some run, and crashed the host later", line)
+	for _, line := range slices.Sorted(maps.Keys(t.missedSaves)) {
+		text += fmt.Sprintf("\nDo(%q) found no such Save in %s, and crashed the host later", line, say.Count(t.missedSaves[line], "run", "runs"))
 	}
 	return text
 }

@@ -16,7 +16,10 @@ func (p *Process) Save(key string, value []byte) {
 	if p.crashed() {
 		p.loseSave()
 	}
-	p.host.hasSaved = true
+	if p.firstSave == nil {
+		p.firstSave = new(p.w.now())
+	}
+	p.host.durable = p.host.durable || !p.crashed() && p.w.now() > *p.firstSave
 	if value == nil {
 		delete(p.disk, key)
 	} else {
@@ -31,13 +34,15 @@ func (p *Process) Save(key string, value []byte) {
 // so in memory that it shares with the test. That can't happen in a real crash, so the run takes note.
 func (p *Process) loseSave() {
 	p.checkStaleUse()
-	switch {
-	case !p.crashedAtSave:
-	case p.w.HaltAtSave:
-		runtime.Goexit()
-	case !p.lostSave:
+	if !p.crashedAtSave {
+		return
+	}
+	if !p.lostSave {
 		p.lostSave = true
 		p.w.note(note{LostSave: true})
+	}
+	if p.w.HaltAtSave {
+		runtime.Goexit()
 	}
 }
 

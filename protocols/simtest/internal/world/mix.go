@@ -1,6 +1,7 @@
 package world
 
 import (
+	"cmp"
 	"slices"
 
 	"quorumlab/protocols/engine"
@@ -59,7 +60,7 @@ func (n *nemesis) drawFault(f *injected, overlapping bool) *recording.Fault {
 		return n.drawCrash(f, servers, overlapping)
 	case f.kind == packetLoss:
 		fault := action("set", nil)
-		fault.Loss = new(engine.PerMillion(100_000 * (1 + n.r.IntN(5))))
+		fault.Loss = new(min(1_000_000, n.w.network.loss+engine.PerMillion(100_000*(1+n.r.IntN(5)))))
 		f.repair = action("set", nil)
 		f.repair.Loss = new(n.w.network.loss)
 		return fault
@@ -80,7 +81,7 @@ func (n *nemesis) drawFault(f *injected, overlapping bool) *recording.Fault {
 
 func (n *nemesis) drawCrash(f *injected, servers []*host, overlapping bool) *recording.Fault {
 	silent := n.r.IntN(silentEvery) == 0
-	i := slices.IndexFunc(servers, func(h *host) bool { return h.process != nil && (h.hasSaved || !overlapping) })
+	i := slices.IndexFunc(servers, func(h *host) bool { return h.process != nil && (h.durable || !overlapping) })
 	if i < 0 {
 		return nil
 	}
@@ -90,7 +91,7 @@ func (n *nemesis) drawCrash(f *injected, servers []*host, overlapping bool) *rec
 	return fault
 }
 
-// drawSlowLink delays one direction, if possible of a link in use. The repair restores what the test had set.
+// drawSlowLink adds a delay to one direction, if possible of a link in use. The repair restores what the test had set.
 func (n *nemesis) drawSlowLink(f *injected, all []*host) *recording.Fault {
 	from := all[0]
 	inUse := slices.IndexFunc(all[1:], func(to *host) bool { return n.w.network.link(from, to).sends > 0 })
@@ -99,7 +100,9 @@ func (n *nemesis) drawSlowLink(f *injected, all []*host) *recording.Fault {
 	f.repair = action("link", []string{from.Name, to.Name})
 	f.repair.Latency, f.repair.Loss = l.latency, l.loss
 	fault := *f.repair
-	fault.Latency = new(engine.Exactly(engine.Duration(n.draw(n.usual * 2 / 3).Microseconds())))
+	usual := cmp.Or(l.latency, &n.w.network.latency).Draw(&n.r)
+	slow := duration(engine.Time(usual)).Round(grain(n.length)) + n.draw(n.usual*2/3)
+	fault.Latency = new(engine.Exactly(engine.Duration(slow.Microseconds())))
 	return &fault
 }
 

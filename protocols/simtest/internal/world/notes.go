@@ -11,19 +11,20 @@ type Notes struct {
 	Reached     []string // the named states, each once
 	Script      Script   // what RandomFaults did; nil if it was never called
 	MissedSaves []string // scripted crashes whose Save never came
-	LostSave    bool     // a process carried on from a Save that its crash at a Save had made void
+	LostSave    bool     // a Save had no effect, because its process had crashed at a Save
 	MutexStall  bool     // simulated time stopped because of a mutex
 }
 
 // A note is one line of JSON, with one field set. It is written at once, so that it survives a panic.
 type note struct {
-	Reached    *string `json:",omitempty"`
-	Call       *Call   `json:",omitempty"` // without steps
-	Step       *Step   `json:",omitempty"`
-	Repair     *Step   `json:",omitempty"` // that its fault needs, unless another step of the fault follows
-	MissedSave string  `json:",omitempty"`
-	LostSave   bool    `json:",omitempty"`
-	MutexStall bool    `json:",omitempty"`
+	Reached    *string  `json:",omitempty"`
+	Call       *Call    `json:",omitempty"` // without steps
+	Step       *Step    `json:",omitempty"`
+	Repair     *Step    `json:",omitempty"` // that its fault needs, unless another step of the fault follows
+	Retract    *FaultID `json:",omitempty"` // the last step of its call
+	MissedSave string   `json:",omitempty"`
+	LostSave   bool     `json:",omitempty"`
+	MutexStall bool     `json:",omitempty"`
 }
 
 func (n note) write(out io.Writer) {
@@ -86,6 +87,9 @@ func ReadNotes(text string) Notes {
 			repairs = withoutFault(repairs, n.Step.Fault)
 		case n.Repair != nil:
 			repairs = append(repairs, *n.Repair)
+		case n.Retract != nil:
+			call := &all.Script[n.Retract.Call]
+			call.Steps = call.Steps[:len(call.Steps)-1]
 		case n.MissedSave != "":
 			all.MissedSaves = append(all.MissedSaves, n.MissedSave)
 		}

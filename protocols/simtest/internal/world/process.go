@@ -22,7 +22,7 @@ type host struct {
 	silent   bool     // its machine is down too
 	starts   uint64
 	disk     map[string][]byte
-	hasSaved bool
+	durable  bool    // a process of it has saved at two different times, so it saves more than a mark of its start
 	orphans  []*conn // of crashed processes; the kernel still delivers what they wrote
 	lastPort int
 }
@@ -46,6 +46,7 @@ type Process struct {
 	conns     []*conn // those whose peer would have to learn of a crash
 	dials     throttle
 
+	firstSave     *engine.Time
 	crashedAtSave bool
 	lostSave      bool // it has called Save since then
 }

@@ -84,12 +84,12 @@ func (n *nemesis) run() {
 	}
 }
 
-// overlap may inject a second fault during the first. A server that has never saved may keep its state on its peers, and so relies on
+// overlap may inject a second fault during the first. A server that is not durable may keep its state on its peers, and so relies on
 // them while it restarts. Its crashes overlap nothing.
 func (n *nemesis) overlap(first *injected) *injected {
 	kind := n.drawKind()
 	sameRepair := kind.family() == first.kind.family() && kind.family() != crash
-	if n.r.IntN(overlapEvery) != 0 || sameRepair || first.down != nil && !n.hasSaved(first.down) {
+	if n.r.IntN(overlapEvery) != 0 || sameRepair || first.down != nil && !n.isDurable(first.down) {
 		return nil
 	}
 	return n.next(kind, n.draw(n.usual/2), true)
@@ -101,7 +101,7 @@ func (n *nemesis) next(kind faultKind, pause time.Duration, overlapping bool) *i
 	f := &injected{id: FaultID{n.call, n.faults}, kind: kind}
 	switch kind {
 	case crashAtSave:
-		if n.awaitSave(f, nil, pause) {
+		if n.awaitSave(f, pause, func(h *host) bool { return h.durable || !overlapping }) {
 			return f
 		}
 	case crashAtSend:
@@ -123,24 +123,26 @@ func (n *nemesis) next(kind faultKind, pause time.Duration, overlapping bool) *i
 	return f
 }
 
-// awaitSave reports whether a server crashed at a Save within limit. If restarting is not nil, it restarts that server, and only that
-// one can crash.
-func (n *nemesis) awaitSave(f *injected, restarting *host, limit time.Duration) bool {
-	at := n.elapsed()
+// awaitSave reports whether a server that may crash did so at a Save within limit. If f has a server down, it restarts that first.
+func (n *nemesis) awaitSave(f *injected, limit time.Duration, mayCrash func(*host) bool) bool {
+	at, restart := n.elapsed(), f.repair
 	t := &trap{silent: n.r.IntN(silentEvery) == 0}
 	t.choose = func(s save) (springs, before bool) {
-		eligible := slices.Contains(n.hosts, s.host) && (restarting == nil || restarting == s.host)
+		eligible := slices.Contains(n.hosts, s.host) && mayCrash(s.host)
 		return eligible && n.drawAtSite(s.siteUse, len(n.w.saves.sites)), n.atSites.IntN(2) == 0
 	}
 	t.sprung = func() {
 		fault := hostFault("crash", t.host)
 		fault.Silent = t.silent
+		if restart != nil { // the crash's line implies it
+			n.w.note(note{Retract: &f.id})
+		}
 		f.down, f.repair = t.host, hostFault("restart", t.host)
 		n.note(f, fault.String()+" "+t.hit.String(), at, f.repair)
 	}
 	n.w.setTrap(t, min(limit, n.left()))
-	if restarting != nil {
-		_ = n.w.inject(f.repair) // as in repair
+	if restart != nil {
+		_ = n.w.inject(restart) // as in repair
 	}
 	<-t.done
 	return t.host != nil
@@ -174,30 +176,26 @@ func (n *nemesis) drawAtSite(uses, sites int) bool {
 	return n.atSites.PerMillion(int(min(million/2, million*betweenUses/betweenCrashes)))
 }
 
+// repair ends a fault. A server may crash again while it recovers, and then needs another restart.
 func (n *nemesis) repair(f *injected) {
-	at := n.elapsed()
-	inRecovery := n.r.IntN(recoveryEvery) == 0
-	if !inRecovery || f.down == nil || !n.hasSaved(f.down) || n.left() <= 0 {
-		n.record(f, f.repair.String(), at, nil)
+	n.record(f, f.repair.String(), n.elapsed(), nil)
+	inRecovery := n.r.IntN(recoveryEvery) == 0 && f.down != nil && n.isDurable(f.down) && n.left() > 0
+	if !inRecovery {
 		_ = n.w.inject(f.repair) // it fails only if the test has already restarted the host
 		return
 	}
-	if !n.awaitSave(f, f.down, n.usual/20) {
-		n.w.mu.Lock()
-		defer n.w.mu.Unlock()
-		n.w.note(note{Step: &Step{Fault: f.id, Line: f.repair.String(), At: at, Done: at}})
-		return
+	if n.awaitSave(f, n.usual/20, func(h *host) bool { return h == f.down }) {
+		n.sleep(n.drawLength(f))
+		n.repair(f)
 	}
-	n.sleep(n.drawLength(f))
-	n.repair(f)
 }
 
-// drawLength returns how long a fault lasts. A server that saves usually restarts at once, as under a supervisor, so that its peers
+// drawLength returns how long a fault lasts. A durable server usually restarts at once, as under a supervisor, so that its peers
 // are still in the middle of their work.
 func (n *nemesis) drawLength(f *injected) time.Duration {
 	quick, long := n.r.IntN(4) != 0, n.r.IntN(longEvery) == 0
 	switch {
-	case quick && f.down != nil && n.hasSaved(f.down):
+	case quick && f.down != nil && n.isDurable(f.down):
 		return n.draw(n.usual / 10)
 	case long:
 		return n.draw(n.length * 2 / 3)
@@ -205,10 +203,10 @@ func (n *nemesis) drawLength(f *injected) time.Duration {
 	return n.draw(n.usual)
 }
 
-func (n *nemesis) hasSaved(h *host) bool {
+func (n *nemesis) isDurable(h *host) bool {
 	n.w.mu.Lock()
 	defer n.w.mu.Unlock()
-	return h.hasSaved
+	return h.durable
 }
 
 func (n *nemesis) record(f *injected, line string, at time.Duration, repair *recording.Fault) {

@@ -11,13 +11,14 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/recording"
 )
 
-// addSavers adds two servers that save every 30 ms and at each start, one that never saves, and a client.
+// addSavers adds two servers that save every 30 ms and at each start, one that saves only at its start, and a client.
 func addSavers(w *World) {
 	w.AddHost(recording.Host{Name: "user", Client: true}, func(p *Process) { p.Save("ignored", []byte{}) })
-	w.AddHost(recording.Host{Name: "cache"}, func(*Process) {})
+	w.AddHost(recording.Host{Name: "cache"}, func(p *Process) { p.Save("booted", []byte{}) })
 	for i, name := range []string{"a", "b"} {
 		every := 30*time.Millisecond + time.Duration(7+6*i)*time.Microsecond // timers that tie fire in random order
 		w.AddHost(recording.Host{Name: name}, func(p *Process) {
@@ -105,7 +106,7 @@ func TestTheMixHasEveryKindOfFault(t *testing.T) {
 			others++
 		}
 		if down && others > 0 {
-			t.Fatalf("a server that never saved is down during another fault, at %q", line)
+			t.Fatalf("a server without durable state is down during another fault, at %q", line)
 		}
 	}
 }
@@ -143,7 +144,7 @@ func TestARunsScriptRepeatsItsFaults(t *testing.T) {
 		first := simulate(t, seed, test)
 		script = ReadNotes(notes.String()).Script
 		again := simulate(t, seed+1000, test)
-		if !slices.Equal(faultLines(first), faultLines(again)) || first.End/1000 != again.End/1000 {
+		if !slices.Equal(faultLines(first), faultLines(again)) || (duration(first.End-again.End)).Abs() > time.Millisecond {
 			t.Errorf("seed %d has\n%q\nbut its script\n%q\n%+v", seed, faultLines(first), faultLines(again), script)
 		}
 	}
@@ -238,5 +239,28 @@ func TestNoPeerWaitsForAKeepaliveAfterRandomFaults(t *testing.T) {
 	}
 	if silent == 0 {
 		t.Error("no seed had a silent crash")
+	}
+}
+
+func TestARandomFaultNeverImprovesTheNetwork(t *testing.T) {
+	changes := 0
+	for seed := range uint64(40) {
+		r := simulate(t, seed, func(w *World) {
+			addSavers(w)
+			do(w, "set latency=3s", "set loss=60%")
+			must(0, w.RandomFaults(10*time.Second))
+		})
+		for _, s := range r.Steps {
+			if !s.Is("link") && !s.Is("set") {
+				continue
+			}
+			changes++
+			if f := s.Fault; f.Latency != nil && f.Latency.Draw(new(engine.Rand)) < 3*engine.Second || f.Loss != nil && *f.Loss < 600_000 {
+				t.Errorf("seed %d has %s", seed, f)
+			}
+		}
+	}
+	if changes < 100 {
+		t.Errorf("only %d changes", changes)
 	}
 }

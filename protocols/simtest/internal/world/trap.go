@@ -26,13 +26,13 @@ type savePoint struct {
 	skip   int    // matching saves to let pass first
 }
 
-const savePointUsage = "crash HOST before-save=KEY [skip=N] [silent=true], or after-save=KEY"
+const savePointUsage = "crash HOST [silent=true] [before-save=KEY or after-save=KEY, with skip=N]"
 
 // cutSavePoint removes the options that place a crash at a Save. A recording has only the crash, so its parser doesn't know them.
 func cutSavePoint(line string) (rest string, point *savePoint, err error) {
 	words, err := engine.Words(strings.TrimSpace(line))
 	isPoint := func(w engine.Word) bool { return w.Key == "before-save" || w.Key == "after-save" }
-	if err != nil || !slices.ContainsFunc(words, isPoint) {
+	if err != nil || len(words) == 0 || words[0].Value != "crash" && !slices.ContainsFunc(words, isPoint) {
 		return line, nil, nil
 	}
 	var kept []string
@@ -43,14 +43,19 @@ func cutSavePoint(line string) (rest string, point *savePoint, err error) {
 			return "", nil, errors.New("expected " + savePointUsage)
 		case isPoint(w):
 			point = &savePoint{before: w.Key == "before-save", key: w.Value}
-		case w.Key == "skip":
+		case w.Key == "skip" && slices.ContainsFunc(words, isPoint):
 			skip, err = strconv.Atoi(w.Value)
 			if err != nil || skip < 0 {
 				return "", nil, fmt.Errorf("expected a number of saves from 0 to skip, not %s", engine.Quote(w.Value))
 			}
+		case w.Key != "" && w.Key != "silent":
+			return "", nil, fmt.Errorf("unexpected option %s; expected %s", engine.Quote(w.Key), savePointUsage)
 		default:
 			kept = append(kept, w.String())
 		}
+	}
+	if point == nil {
+		return line, nil, nil
 	}
 	point.skip = skip
 	return strings.Join(kept, " "), point, nil

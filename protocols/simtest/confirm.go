@@ -1,0 +1,84 @@
+package simtest
+
+import (
+	"slices"
+
+	"quorumlab/protocols/history"
+	"quorumlab/protocols/internal/recording"
+	"quorumlab/protocols/simtest/internal/world"
+)
+
+// check returns a seed's result, without the failures that are the simulator's doing.
+//
+// After a crash at a Save, Go offers two imperfect ways to treat the saves that are now void. If they return, their callers may count
+// them in memory that the test shares. If they end their goroutines (Plan.HaltAtSave), those may leave a mutex locked or a WaitGroup
+// waiting. Either can fail correct code, so a failure stands only if it occurs in both ways.
+func (s *supervisor) check(seed uint64) (*result, error) {
+	t := trial{Plan: world.Plan{Seed: seed, HaltAtSave: s.haltFirst}, exact: s.Exact}
+	first, err := s.complete(t)
+	if err != nil {
+		return nil, err
+	}
+	s.haltFirst = s.haltFirst && !first.forMutex
+	dependsOnWay := first.notes.LostSave && (first.failure() != "" || t.HaltAtSave)
+	if first.passed() || !dependsOnWay {
+		return first, nil
+	}
+	t = first.trial
+	t.HaltAtSave = !t.HaltAtSave
+	second, err := s.complete(t)
+	if err != nil {
+		return nil, err
+	}
+	return s.choose(first, second), nil
+}
+
+// choose returns the result of a seed that did not pass in the first way.
+func (s *supervisor) choose(first, second *result) *result {
+	plain, halted := first, second
+	if first.HaltAtSave {
+		plain, halted = second, first
+	}
+	sameFailure := first.failure() == second.failure() && !second.passed()
+	switch {
+	case sameFailure && halted.failure() != "" && halted.exact == plain.exact:
+		return halted // in which shared memory is as after a real crash
+	case first.failure() == "" || second.failure() == "" && !second.passed(): // an aborted run can't clear the other
+		return plain
+	case sameFailure || !sameFaults(first, second) && s.recurs(first.failure(), second.trial):
+		return first
+	case second.passed():
+		s.haltFirst = second.HaltAtSave && second.exact == first.exact // the next seeds probably need one run that way
+		return second
+	}
+	plain.verdict = recording.Verdict{Outcome: history.NotChecked, Title: "not checked", Step: recording.Pending, Idle: true,
+		Text: "its failure depends on how far a crashed goroutine gets past a Save, so the test may keep counts that a crash would lose"}
+	return plain
+}
+
+// sameFaults reports whether the second run repeated the first one's faults up to its failure. It may not, because of scheduling.
+func sameFaults(first, second *result) bool {
+	faults := func(r *result) (all []string) {
+		for _, s := range r.recording.Steps {
+			if s.Fault != nil && s.At <= first.failedAt() {
+				all = append(all, recording.Seconds(s.At)+" "+s.Fault.String())
+			}
+		}
+		return all
+	}
+	return slices.Equal(faults(first), faults(second))
+}
+
+// recurs reports whether some seed has this failure when it runs as in t.
+func (s *supervisor) recurs(failure string, t trial) bool {
+	if slices.Contains(s.ruledOut, failure) {
+		return false
+	}
+	for t.Seed = 1; t.Seed <= defaultRuns; t.Seed++ {
+		if r, err := s.complete(t); err == nil && r.failure() == failure {
+			return true
+		}
+	}
+	s.ruledOut = append(s.ruledOut, failure)
+	return false
+}
