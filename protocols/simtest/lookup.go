@@ -27,6 +27,9 @@ func refuseLookups() *lookupGuard {
 	r := net.DefaultResolver
 	preferGo, dial := r.PreferGo, r.Dial
 	g := &lookupGuard{restore: func() { r.PreferGo, r.Dial = preferGo, dial }}
+	if dial != nil { // the test has its own name server
+		return g
+	}
 	r.PreferGo, r.Dial = true, g.refuse
 	if *inProcessFlag {
 		// Package net creates a channel at its first lookup, and one from a run's bubble would be fatal in the next.
