@@ -72,7 +72,7 @@ func (r *replay) headline(step int, show func(string) string) string {
 		return s.Host + " wakes" + cause + "."
 	case recording.Inject:
 		_, sentence := faultText(s.Fault)
-		return sentence + "."
+		return joined(sentence, ", just ", show(r.SavePoint(step))) + "."
 	case recording.Test:
 		return "The test ends the run."
 	}

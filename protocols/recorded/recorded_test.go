@@ -137,6 +137,21 @@ func TestWhyHasTheSendersCrashAndWhatMentionsTheSameID(t *testing.T) {
 	expectWhy(t, forgotten, "\nbank: latest = tx1 committed\nbank crashes.\nbank restarts.\nshop receives Outcome from bank: aborted")
 }
 
+func TestWhySaysAtWhichSaveAHostCrashedAndIgnoresRepairs(t *testing.T) {
+	const crash = "1s wake bank\nlog \"about to crash, just before Save(\\\"bob\\\")\"\n1.1s fault crash bank\n"
+	expectWhy(t, header+crash+"2s fault set loss=0%\n3s fault restart bank\nfail torn\n3s end\n",
+		"\nbank crashes, just before Save(\"bob\").\nbank restarts.\nbank fails: torn")
+	expectWhy(t, header+crash+"2s fault restart bank\n3s fault crash bank\n4s fault restart bank\nfail torn\n4s end\n", "\nbank crashes.\n")
+}
+
+func TestAKilledProcessesDataIsStillRetransmitted(t *testing.T) {
+	output := play(t, header+"1s wake bank\nsend m1 shop response OK\n1.1s lose m1 loss\n1.15s fault crash bank\n"+
+		"1.2s retransmit bank m1\nsend m2 shop response OK\n1.3s receive shop m2\n2s end\n").Output()
+	if !strings.Contains(output, "bank's TCP retransmits OK to shop") || !strings.Contains(output, "shop receives OK from bank, first sent at 1.000s") {
+		t.Error(output)
+	}
+}
+
 func TestAStaleReadIsToldInTheRecordingsOwnWords(t *testing.T) {
 	text, err := os.ReadFile("../internal/recording/testdata/every-step.txt")
 	if err != nil {

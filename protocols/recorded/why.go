@@ -230,7 +230,7 @@ func affects(f *recording.Fault, m *recording.Message) bool {
 func (r *replay) faultBefore(step int, hosts ...string) int {
 	for step--; step >= 0; step-- {
 		f := r.Steps[step].Fault
-		if f == nil || f.Verb == "heal" || f.Verb == "restart" {
+		if f == nil || f.IsRepair() {
 			continue
 		}
 		if f.Verb == "set" || slices.ContainsFunc(hosts, func(h string) bool { return h == "" || slices.Contains(slices.Concat(f.Groups...), h) }) {

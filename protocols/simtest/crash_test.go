@@ -97,6 +97,18 @@ func TestRandomCrashesFindBugsAtASaveAndPassCorrectCode(t *testing.T) {
 	}{
 		"two saves": {func(c *Cluster) { transfers(c, false); c.RandomFaults(3 * time.Second) }, "add up to -1"},
 		"one save":  {func(c *Cluster) { transfers(c, true); c.RandomFaults(3 * time.Second) }, ""},
+		"a handler that crashes its own host": {func(c *Cluster) {
+			serve(c, "bank", func(n *Node, _ *http.Request) string {
+				n.Save("k", []byte{})
+				if n.Rand().IntN(2) == 0 {
+					c.Do("crash bank")
+					c.Do("restart bank")
+				}
+				return ""
+			})
+			keepPosting(c, "http://bank/")
+			c.RandomFaults(3 * time.Second)
+		}, ""},
 		"reply before saving": {withLedger(func(n *Node, w http.ResponseWriter, order string) {
 			w.Header().Set("Content-Length", "0")
 			http.NewResponseController(w).Flush()

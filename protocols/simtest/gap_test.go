@@ -132,6 +132,12 @@ func TestAPassThatCheckedNothingIsNotChecked(t *testing.T) {
 		}, want: "^no recorded operation succeeded after a restart.*stale session"},
 		"client finishes early": {test: func(c *Cluster) { respond(c, "bank", 200); callFewTimes(c, "user"); faults(c) },
 			want: `^none of the \d+ faults met any traffic`},
+		"client finishes early, on a slow network": {test: func(c *Cluster) {
+			respond(c, "bank", 200)
+			c.Do("set latency=8ms")
+			callFewTimes(c, "user")
+			faults(c)
+		}, want: `^none of the \d+ faults met any traffic, other than by setting a latency`},
 		"crashes between a write and a read": {test: func(c *Cluster) {
 			respond(c, "bank", 200)
 			callFewTimes(c, "user")

@@ -12,7 +12,6 @@ import (
 	"quorumlab/protocols/history"
 	"quorumlab/protocols/internal/recording"
 	"quorumlab/protocols/simtest/internal/exact"
-	"quorumlab/protocols/simtest/internal/world"
 )
 
 // How much of a failed run its report shows.
@@ -84,7 +83,7 @@ func lastEvents(r *recording.Recording, last int) (lines []string) {
 			request, _, failed := strings.Cut(e.Text, " failed after ")
 			repeats := failed && strings.HasPrefix(request, httpFailureLog) && failedRequests[s.Host+request]
 			switch {
-			case e.Kind == recording.Log && strings.HasPrefix(e.Text, world.SaveCrashLog): // it belongs to the crash
+			case e.Kind == recording.Log && strings.HasPrefix(e.Text, recording.SaveCrashLog): // it belongs to the crash
 				add(s.Host + ": " + e.Text)
 			case events == reportEvents || repeats:
 			case e.Kind == recording.Log:

@@ -44,6 +44,7 @@ var exempt = map[string]string{
 	"server/rooms/course_test.go":                  "mount, fallocate and tar work on temporary files",
 	"server/rooms/storage_test.go":                 "strace runs only the test binary",
 	"server/program/admin_test.go":                 "tar unpacks a backup that the test made",
+	"protocols/simtest/command_test.go":            "sh runs only the test binary",
 	"protocols/simtest/examples":                   "simtest.Run starts the test's own binary, and records what that reads",
 	"protocols/simtest/examples/internal/grpctest": "simtest.Run starts the test's own binary, and records what that reads",
 }

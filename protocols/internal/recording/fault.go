@@ -148,6 +148,38 @@ func (f *Fault) setOption(w engine.Word) error {
 	return nil
 }
 
+// IsRepair reports whether the action only undoes faults.
+func (f *Fault) IsRepair() bool {
+	removesLoss := f.Latency == nil && (f.Loss == nil || *f.Loss == 0)
+	return f.Verb == "heal" || f.Verb == "restart" || (f.Verb == "link" || f.Verb == "set") && removesLoss
+}
+
+// SaveCrashLog begins the last log of a process that crashes at a Save. The rest is like `before Save("key")`.
+const SaveCrashLog = "about to crash, just "
+
+// SavePoint returns the rest of the [SaveCrashLog] of the crash at a step, or "" if it is no crash at a Save.
+func (r *Recording) SavePoint(step int) string {
+	if !r.Steps[step].Is("crash") {
+		return ""
+	}
+	for _, s := range slices.Backward(r.Steps[:step]) {
+		if s.Host != r.Steps[step].Host || !s.RunsCode() {
+			continue
+		}
+		for _, e := range s.Events {
+			if point, ok := strings.CutPrefix(e.Text, SaveCrashLog); ok && e.Kind == Log {
+				return point
+			}
+		}
+		// A step that only sends may be the rest of what the process wrote before that Save.
+		onlySends := s.Kind == Wake && !slices.ContainsFunc(s.Events, func(e Event) bool { return e.Kind != Send })
+		if !onlySends {
+			break
+		}
+	}
+	return ""
+}
+
 // String returns the line that [ParseFault] reads.
 func (f *Fault) String() string {
 	words := []string{f.Verb}

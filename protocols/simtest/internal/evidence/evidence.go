@@ -28,6 +28,7 @@ type Totals struct {
 
 	random              bool // some run called RandomFaults
 	faults, met, atSave int
+	disrupted           bool            // some fault other than a latency met traffic
 	crashBetweenTraffic bool            // some server received data both before a crash and after it
 	missedSaves         map[string]int  // runs, by line
 	errors              map[string]bool // the names of error responses
@@ -124,7 +125,7 @@ func (w *walk) run() {
 		w.processes[declared.Name] = &process{host: w.hosts[i]}
 	}
 	for i := range w.Steps {
-		w.follow(&w.Steps[i])
+		w.follow(i)
 		w.step(&w.Steps[i])
 	}
 	for name, p := range w.processes {
@@ -136,6 +137,7 @@ func (w *walk) run() {
 		w.faults++
 		w.met += one(f.met)
 		w.atSave += one(f.atSave)
+		w.disrupted = w.disrupted || f.met && !f.onlyDelays
 	}
 }
 

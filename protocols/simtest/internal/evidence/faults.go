@@ -2,11 +2,9 @@ package evidence
 
 import (
 	"slices"
-	"strings"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/recording"
-	"quorumlab/protocols/simtest/internal/world"
 )
 
 // A link is one direction between two hosts: from, then to.
@@ -14,8 +12,9 @@ type link [2]string
 
 // A fault is one that a run has injected. Repairs are not faults.
 type fault struct {
-	met    bool // it lost, delayed or cut short a message of the program, or an attempt to connect
-	atSave bool
+	met        bool // it lost, delayed or cut short a message of the program, or an attempt to connect
+	atSave     bool
+	onlyDelays bool // it only sets a latency, which may just be how the test sets up its network
 }
 
 // A faultTracker follows a recording, and knows which faults are in force after each step.
@@ -33,13 +32,12 @@ type faultTracker struct {
 	unanswered map[link]bool   // the last data between the two was a request in this direction
 	unaware    map[link]bool   // no data has got through since the receiver crashed, so the sender may still use a dead connection
 	answers    map[string]bool // the host has responded to some request, so it is expected to
-	saving     map[string]bool // the host is about to crash at a Save
 }
 
 func newFaultTracker(r *recording.Recording) *faultTracker {
 	return &faultTracker{
 		Recording: r, lastCrash: map[string]*fault{}, down: map[string]bool{}, cut: map[link]bool{}, lastCut: map[link]*fault{},
-		degraded: map[link]*fault{}, unanswered: map[link]bool{}, unaware: map[link]bool{}, answers: map[string]bool{}, saving: map[string]bool{},
+		degraded: map[link]*fault{}, unanswered: map[link]bool{}, unaware: map[link]bool{}, answers: map[string]bool{},
 	}
 }
 
@@ -54,18 +52,16 @@ func (f *fault) meet() {
 	}
 }
 
-func (t *faultTracker) follow(s *recording.Step) {
+func (t *faultTracker) follow(step int) {
+	s := &t.Steps[step]
 	switch {
 	case s.Fault != nil:
-		t.inject(s)
+		t.inject(step)
 	case s.Message > 0 && s.Kind != recording.Retransmit:
 		t.land(s, &t.Messages[s.Message-1])
 	}
 	for i := range s.Events {
-		switch e := &s.Events[i]; {
-		case e.Kind == recording.Log:
-			t.saving[s.Host] = strings.HasPrefix(e.Text, world.SaveCrashLog)
-		case e.Kind == recording.Send && isTraffic(e.Role, e.Name):
+		if e := &s.Events[i]; e.Kind == recording.Send && isTraffic(e.Role, e.Name) {
 			t.send(s.Host, e)
 		}
 	}
@@ -96,13 +92,18 @@ func (t *faultTracker) land(s *recording.Step, m *recording.Message) {
 	}
 }
 
-func (t *faultTracker) inject(s *recording.Step) {
-	f, hosts := &fault{}, s.Fault.Groups[0]
+func (t *faultTracker) inject(step int) {
+	s := &t.Steps[step]
+	var f *fault // nil for a repair
+	if !s.Fault.IsRepair() {
+		f = &fault{atSave: t.SavePoint(step) != "", onlyDelays: s.Fault.Latency != nil && s.Fault.Loss == nil}
+		t.all = append(t.all, f)
+	}
+	hosts := s.Fault.Groups[0]
 	switch s.Fault.Verb {
 	case "restart":
 		delete(t.down, s.Host)
 		t.restarts++
-		f = nil
 	case "crash":
 		t.crash(s.Host, f)
 	case "link", "set":
@@ -112,7 +113,6 @@ func (t *faultTracker) inject(s *recording.Step) {
 		if len(hosts) == 0 {
 			hosts = t.names()
 		}
-		f = nil
 		t.rewire(links(hosts, hosts, false), nil)
 	case "isolate":
 		t.rewire(links(hosts, t.names(), true), f)
@@ -126,16 +126,11 @@ func (t *faultTracker) inject(s *recording.Step) {
 		}
 	}
 	t.changed = s.At
-	if f != nil {
-		t.all = append(t.all, f)
-	}
 }
 
 func (t *faultTracker) crash(host string, f *fault) {
 	t.down[host], t.lastCrash[host] = true, f
-	f.atSave = t.saving[host]
 	f.met = f.atSave
-	delete(t.saving, host)
 	for _, l := range links(t.names(), []string{host}, false) {
 		t.unaware[l] = true
 	}
@@ -158,13 +153,8 @@ func (t *faultTracker) rewire(all []link, f *fault) {
 	}
 }
 
-// degrade counts a change of latency or loss as a fault, unless it only removes loss or a link's own settings.
+// degrade follows a change of latency or loss, which is a repair if f is nil.
 func (t *faultTracker) degrade(action *recording.Fault, f *fault) {
-	if action.Latency == nil && (action.Loss == nil || *action.Loss == 0) {
-		f = nil
-	} else {
-		t.all = append(t.all, f)
-	}
 	affected := links(t.names(), t.names(), false)
 	if hosts := action.Groups[0]; len(hosts) > 0 {
 		affected = links(hosts[:1], hosts[1:], action.Both)

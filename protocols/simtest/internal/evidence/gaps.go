@@ -107,11 +107,15 @@ func (t *Totals) neverRecovers() (gaps []Gap) {
 
 // faultsMissTraffic accepts a test that writes, lets servers crash while they are idle, and then reads.
 func (t *Totals) faultsMissTraffic() []Gap {
-	if !t.random || t.met > 0 || t.crashBetweenTraffic {
+	if !t.random || t.disrupted || t.crashBetweenTraffic {
 		return nil
 	}
 	const advice = "Keep the clients busy for as long as RandomFaults runs: let them loop, with a short sleep."
-	return []Gap{{Text: "none of the " + say.Count(t.faults, "fault", "faults") + " met any traffic", Advice: advice, Run: t.Last}}
+	text := "none of the " + say.Count(t.faults, "fault", "faults") + " met any traffic"
+	if t.met > 0 {
+		text += ", other than by setting a latency"
+	}
+	return []Gap{{Text: text, Advice: advice, Run: t.Last}}
 }
 
 // Summary says what the runs did and checked, in one or more lines.

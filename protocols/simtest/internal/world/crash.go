@@ -64,9 +64,10 @@ func (p *Process) checkStaleUse() {
 	if runtime.GOOS == "wasip1" && stacks.Process() != p.host.process.id {
 		return
 	}
-	p.w.Recorder.event(p.w.now(), p.host.Name, Misuse(fmt.Errorf("a Node from before %s's crash served a request\n"+
-		"Its saves and failures are ignored, and its memory has survived the crash. Create the server's state inside its main function,\n"+
-		"and register nothing globally: use rpc.NewServer or http.NewServeMux, for example.", p.host.Name)))
+	e := Misuse(fmt.Errorf("a Node from before %s's crash served a request", p.host.Name))
+	e.Text = "Its saves and failures are ignored, and its memory has survived the crash. Create the server's state inside its main\n" +
+		"function, and register nothing globally: use rpc.NewServer instead of rpc.Register, for example."
+	p.w.Recorder.event(p.w.now(), p.host.Name, e)
 	p.w.wake()
 }
 

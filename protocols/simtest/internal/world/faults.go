@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/internal/recording"
+	"quorumlab/protocols/simtest/internal/stacks"
 )
 
 // Do applies a fault, and returns once the hosts have reacted to it. A crash at a Save first waits for that Save.
@@ -15,12 +16,14 @@ func (w *World) Do(line string) error {
 	}
 	w.mu.Lock()
 	f, err := recording.ParseFault(line, w.names)
+	caller := stacks.Process()
+	neverReached := w.saves.stopped[caller]
 	w.mu.Unlock()
 	switch {
-	case err != nil:
+	case err != nil || neverReached:
 		return err
 	case point != nil:
-		return w.crashAtSave(f, point)
+		return w.crashAtSave(f, point, caller)
 	}
 	return w.inject(f)
 }

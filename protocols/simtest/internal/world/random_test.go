@@ -102,7 +102,7 @@ func TestTheMixHasEveryKindOfFault(t *testing.T) {
 			down = !down
 		case regexp.MustCompile(`^(restart|heal|set loss=0%|link \w+ \w+\n)`).MatchString(line):
 			others--
-		case !strings.HasPrefix(line, SaveCrashLog) && line != "end\n":
+		case !strings.HasPrefix(line, recording.SaveCrashLog) && line != "end\n":
 			others++
 		}
 		if down && others > 0 {

@@ -16,9 +16,6 @@ import (
 // saveWait is how long a scripted crash waits for its Save.
 const saveWait = 10 * time.Second
 
-// SaveCrashLog begins the last log of a process that crashes at a Save.
-const SaveCrashLog = "about to crash, just "
-
 // A savePoint is a moment just before or after a Save.
 type savePoint struct {
 	before bool
@@ -81,6 +78,9 @@ func (p savePoint) when() string {
 type saves struct {
 	sites map[saveSite]int // how often each has saved
 	traps []*trap
+
+	// stopped has the IDs of the processes that another's trap has crashed. A call of Do that follows their Save would never have run.
+	stopped map[string]bool
 }
 
 // A saveSite is a place in a server's code that saves. It includes the callers, because most programs save through one helper.
@@ -101,6 +101,7 @@ type save struct {
 type trap struct {
 	choose func(save) (springs, before bool) // called under the world's lock
 	silent bool
+	owner  string // the ID of the process that set it, if any
 	sprung func() // likewise, right after the crash; may be nil
 
 	seen map[[2]string]int // saves by host and key
@@ -152,10 +153,11 @@ func (p *Process) springTrap(key string) *trap {
 func (p *Process) crashInSave(t *trap) {
 	w, f := p.w, hostFault("crash", p.host)
 	f.Silent = t.silent
-	p.record(recording.Event{Kind: recording.Log, Text: fmt.Sprintf("%s%s Save(%q)", SaveCrashLog, t.hit.when(), abridged(t.hit.key))})
+	p.record(recording.Event{Kind: recording.Log, Text: fmt.Sprintf("%s%s Save(%q)", recording.SaveCrashLog, t.hit.when(), abridged(t.hit.key))})
 	w.flush()
 	w.Recorder.step(w.now(), recording.Step{Kind: recording.Inject, Host: p.host.Name, Fault: f})
 	p.crashedAtSave = true
+	w.saves.stopped[p.id] = t.owner != p.id
 	w.crash(p.host, f.Silent)
 	if t.sprung != nil {
 		t.sprung()
@@ -165,13 +167,13 @@ func (p *Process) crashInSave(t *trap) {
 
 // crashAtSave waits for a Save, and crashes its host there. A host that is down restarts first, which tests its recovery. If no such
 // Save comes, the host crashes anyway, so that a regression test still runs after a fix has removed the Save.
-func (w *World) crashAtSave(f *recording.Fault, point *savePoint) error {
+func (w *World) crashAtSave(f *recording.Fault, point *savePoint, caller string) error {
 	w.mu.Lock()
 	h := w.named(f.Groups[0])[0]
 	down := h.process == nil && h.starts > 0
 	w.mu.Unlock()
 	matches := 0
-	t := &trap{silent: f.Silent, choose: func(s save) (springs, before bool) {
+	t := &trap{silent: f.Silent, owner: caller, choose: func(s save) (springs, before bool) {
 		if s.host != h || point.key != s.key && point.key != "*" {
 			return false, false
 		}

@@ -85,7 +85,7 @@ func New(c Config) *World {
 	w := &World{
 		Config: c, start: time.Now(), kick: make(chan struct{}, 1),
 		network: newNetwork(), faults: engine.Stream(c.Seed, streamFaults, 0, 0),
-		saves: saves{sites: map[saveSite]int{}}, sends: sends{sites: map[sendSite]int{}},
+		saves: saves{sites: map[saveSite]int{}, stopped: map[string]bool{}}, sends: sends{sites: map[sendSite]int{}},
 		reached: map[string]bool{},
 	}
 	w.schedule(keepaliveIdle, w.keepAlive)
