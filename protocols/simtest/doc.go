@@ -12,6 +12,8 @@
 //		})
 //	}
 //
+// A test that exercised nothing fails as not checked. A failure prints the [Cluster.Do] lines that it needs, for a regression test.
+//
 // Every failure is saved in the folder simtest-failures as a recording, which Quorumlab's player steps through. A seed fixes the
 // faults, but not Go's scheduler: it repeats exactly only with [Options.Exact], and only for an unchanged test binary.
 //

@@ -33,7 +33,14 @@ func TestMain(m *testing.M) {
 	fmt.Println(l, c) // keeps the finalizers from closing them
 }
 
-// serveVictim talks to a client that has sent "hi".
+// greet sends two bytes, unless the server's steps ask for a quiet client.
+func greet(c net.Conn, server string) {
+	if !strings.HasPrefix(server, "quiet") {
+		must(c.Write([]byte("hi")))
+	}
+}
+
+// serveVictim talks to a client that has called greet.
 func serveVictim(l net.Listener, steps string) (c net.Conn) {
 	for step := range strings.FieldsSeq(steps) {
 		switch step {
@@ -80,7 +87,7 @@ func killReal(t *testing.T, server, client string) []string {
 	lines.Scan()
 	c := must(net.Dial("tcp", lines.Text()))
 	defer c.Close()
-	must(c.Write([]byte("hi")))
+	greet(c, server)
 	if !lines.Scan() {
 		t.Fatal("the server ended")
 	}
@@ -95,7 +102,7 @@ func killSimulated(t *testing.T, server, client string) (seen []string) {
 	simulate(t, 1, func(w *World) {
 		a, l := start(w, "a"), must(start(w, "b").Listen(80))
 		c := must(a.Dial(a.Context(), "tcp", "b:80"))
-		must(c.Write([]byte("hi")))
+		greet(c, server)
 		settle := func() { time.Sleep(time.Second) }
 		settle()
 		serveVictim(l, server)
@@ -107,7 +114,7 @@ func killSimulated(t *testing.T, server, client string) (seen []string) {
 
 func TestThePeerOfAKilledProcessSeesWhatItWouldOnLinux(t *testing.T) {
 	for _, server := range []string{
-		"", "accept read1", "accept read1 write", "accept read1 read1", "accept read1 read1 write",
+		"", "quiet", "quiet accept", "accept read1", "accept read1 write", "accept read1 read1", "accept read1 read1 write",
 		"accept read1 write shutdown", "accept read1 read1 write shutdown", "accept read1 write close", "accept read1 read1 write close",
 	} {
 		t.Run(server, func(t *testing.T) {
