@@ -12,7 +12,7 @@ import (
 // it. likeliest is the latest such step, or none; one that shares an identifier with the failure's message is preferred.
 func (r *replay) repeatedRequests() (repeats map[int]int, likeliest int) {
 	repeats, likeliest = map[int]int{}, none
-	ids, named := r.identifiers(r.verdict.Text), false
+	ids, named := r.Identifiers(r.verdict.Text), false
 	received, bySubject := map[[4]string]int{}, map[[4]string]int{}
 	for step := range r.Steps {
 		if r.Steps[step].Kind != recording.Receive || r.message(step).Role != recording.Request {
@@ -54,7 +54,7 @@ func (r *replay) subject(detail string, ids []string) string {
 	if len(ids) == 0 {
 		return ""
 	}
-	own := r.identifiers(detail)
+	own := r.Identifiers(detail)
 	absent := func(id string) bool { return !slices.Contains(own, id) }
 	return strings.Join(slices.DeleteFunc(slices.Clone(ids[:min(len(ids), mentionsMax)]), absent), " ")
 }

@@ -149,7 +149,7 @@ func (r *replay) chain(step int) (receives []int, root int) {
 
 // addMentions adds the latest logs and fields that have an identifier from the failure's message, such as tx29.
 func (x explanation) addMentions() {
-	ids := slices.DeleteFunc(x.identifiers(x.verdict.Text), func(id string) bool { return id[0] <= '9' }) // bare numbers are too common
+	ids := slices.DeleteFunc(x.Identifiers(x.verdict.Text), func(id string) bool { return id[0] <= '9' }) // bare numbers are too common
 	for step, n := x.verdict.Step-1, 0; len(ids) > 0 && step >= 0 && n < mentionsMax; step-- {
 		if x.addRemark(step, func(e recording.Event) bool { return x.mentions(e.Text, ids) }) {
 			n++
@@ -177,15 +177,9 @@ func (x explanation) addLatestField(host string, before int) {
 	}
 }
 
-// identifiers returns the words of a text that have a digit, other than host names.
-func (r *replay) identifiers(text string) []string {
-	words := strings.FieldsFunc(text, func(c rune) bool { return (c < '0' || c > '9') && (c|0x20 < 'a' || c|0x20 > 'z') })
-	return slices.DeleteFunc(words, func(w string) bool { return !strings.ContainsAny(w, "0123456789") || r.byName[w] != nil })
-}
-
 // mentions reports whether a text has one of the first few identifiers.
 func (r *replay) mentions(text string, ids []string) bool {
-	return slices.ContainsFunc(r.identifiers(text), func(w string) bool { return slices.Contains(ids[:min(len(ids), mentionsMax)], w) })
+	return slices.ContainsFunc(r.Identifiers(text), func(w string) bool { return slices.Contains(ids[:min(len(ids), mentionsMax)], w) })
 }
 
 // addLoss adds the loss of a transmission, if it was lost, and the latest fault of a kind that loses messages in that way.

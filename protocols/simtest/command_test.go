@@ -40,6 +40,8 @@ func TestFixture(t *testing.T) {
 		test = func(c *Cluster) { os.Getenv("READ_IN_THE_RUN"); c.Server("a", func(*Node) {}) }
 	case "torn", "atomic":
 		test = func(c *Cluster) { transfers(c, *fixture == "atomic"); c.RandomFaults(10 * time.Second) }
+	case "audit":
+		test = func(c *Cluster) { checkout(true)(c); c.Failf("order 2 is unpaid") }
 	case "setup":
 		if err := os.Mkdir("once", 0o777); err != nil {
 			t.Fatal(err)
@@ -78,7 +80,9 @@ func TestWhatGoTestPrints(t *testing.T) {
 		{[]string{"-fixture=setup"}, false, `before TestFixture called Run.*runs again for each seed.*file exists`},
 		{[]string{"-simtest.keep", "-simtest.runs=3", "-test.v"}, true, `3 runs passed.*no assertion failed\n.*saved: \S+TestFixture-3.txt`},
 		{[]string{"-fixture=torn"}, false, `add up to -1.*regression test \(1 of \d+ faults?\):\n *// In place of c.RandomFaults\(10 \* time.Second\):\n` +
-			` *time.Sleep\(.*\)\n *c.Do\("crash bank .*(after-save=alice|before-save=bob).*"\)\n *time.Sleep\(.*\)\n *c.Do\("restart bank"\)\n`},
+			` *time.Sleep\(.*\)\n *c.Do\("crash bank .*(after-save=alice|before-save=bob).*"\) // waits for that Save\n *time.Sleep\(.*\)\n *c.Do\("restart bank"\)\n`},
+		{[]string{"-fixture=audit"}, false, `first events with 2:\n *0.5\d\ds  shop: HTTP client: POST bank/charge.order=2 failed[^\n]*\n *0.5\d\ds  heal\n` +
+			`[^\n]*bank receives POST /charge from shop: order=2\n[^\n]*charged order 2\n.*last events:`},
 		{[]string{"-fixture=atomic", "-simtest.runs=5", "-test.v"}, true, `5 runs passed.* faults \([1-9]\d* met traffic, [1-9]\d* at a Save\)`},
 		{[]string{"-simtest.time=1ns", "-test.v"}, true, `tried seeds 1\d{9} to 1\d{9}\n.* runs? passed`},
 		{[]string{"-simtest.time=1h", "-simtest.runs=3", "-test.v"}, true, `tried seeds 1\d{9} to .* 3 runs passed`},

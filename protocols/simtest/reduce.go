@@ -107,7 +107,10 @@ func doLines(script world.Script) string {
 			if sleep > 0 {
 				lines = append(lines, "time.Sleep("+goDuration(sleep)+")")
 			}
-			if line != "" {
+			switch {
+			case strings.Contains(line, "-save="):
+				lines = append(lines, "c.Do("+strconv.Quote(line)+") // waits for that Save")
+			case line != "":
 				lines = append(lines, "c.Do("+strconv.Quote(line)+")")
 			}
 		}

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/protocols/engine"
 	"quorumlab/protocols/history"
 	"quorumlab/protocols/internal/recording"
 	"quorumlab/protocols/simtest/internal/exact"
@@ -16,8 +15,6 @@ import (
 
 // How much of a failed run its report shows.
 const (
-	reportFaults      = 4
-	reportEvents      = 6
 	reportOutputLines = 10
 	reportLineBytes   = 200
 )
@@ -33,7 +30,7 @@ func (j *job) report(which string, failed *result, faults string) string {
 		lines = append(lines, lastEvents(r, len(r.Steps)-1)...)
 	} else {
 		title += " at " + recording.Seconds(r.Steps[v.Step].At)
-		lines = append(lines, lastEvents(r, v.Step)...)
+		lines = slices.Concat(lines, earlierMentions(r, v), lastEvents(r, v.Step))
 		// What follows the failure is noise, unless the verdict depends on it.
 		if short, err := r.Until(v.Step); err == nil && short.Check().Text == v.Text {
 			r = short
@@ -66,59 +63,6 @@ func retryFlags(failed *result) []string {
 		words = append(words, fmt.Sprint("-simtest.exact=", exact))
 	}
 	return words
-}
-
-// lastEvents lists the last faults, logs and field changes up to a step, and the message that began it.
-func lastEvents(r *recording.Recording, last int) (lines []string) {
-	faults, events := 0, 0
-	failedRequests := map[string]bool{}
-	for i, s := range slices.Backward(r.Steps[:last+1]) {
-		if s.Fault != nil && faults == reportFaults {
-			break
-		}
-		add := func(text string) {
-			lines = append(lines, recording.Seconds(s.At)+"  "+engine.Plain(recording.Clip(text, reportLineBytes)))
-		}
-		for _, e := range slices.Backward(s.Events) {
-			request, _, failed := strings.Cut(e.Text, " failed after ")
-			repeats := failed && strings.HasPrefix(request, httpFailureLog) && failedRequests[s.Host+request]
-			switch {
-			case e.Kind == recording.Log && strings.HasPrefix(e.Text, recording.SaveCrashLog): // it belongs to the crash
-				add(s.Host + ": " + e.Text)
-			case events == reportEvents || repeats:
-			case e.Kind == recording.Log:
-				events++
-				failedRequests[s.Host+request] = true
-				add(s.Host + ": " + e.Text)
-			case e.Kind == recording.Show:
-				events++
-				add(s.Host + ": " + e.Name + " = " + e.Text)
-			}
-		}
-		switch {
-		case s.Fault != nil:
-			faults++
-			add(s.Fault.String())
-		case s.Kind == recording.Receive && i == last:
-			add(describeReceipt(r, &r.Messages[s.Message-1]))
-		}
-	}
-	if len(lines) > 0 {
-		lines = append(lines, "last events:")
-	}
-	slices.Reverse(lines)
-	return lines
-}
-
-func describeReceipt(r *recording.Recording, m *recording.Message) string {
-	text := m.To + " receives " + m.Name + " from " + m.From
-	if m.Original > 0 {
-		text += " (a TCP retransmission, first sent at " + recording.Seconds(r.Steps[r.Messages[m.Original-1].Sent].At) + ")"
-	}
-	if m.Detail != "" {
-		text += ": " + m.Detail
-	}
-	return text
 }
 
 // retryCommand works in any folder. The package's import path would not, because the test is usually in a nested module.

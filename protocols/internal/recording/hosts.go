@@ -45,3 +45,11 @@ func hostNames(hosts []Host) string {
 	}
 	return strings.Join(names, ", ")
 }
+
+// Identifiers returns the words of a text that have a digit, other than host names.
+func (r *Recording) Identifiers(text string) []string {
+	words := strings.FieldsFunc(text, func(c rune) bool { return (c < '0' || c > '9') && (c|0x20 < 'a' || c|0x20 > 'z') })
+	return slices.DeleteFunc(words, func(word string) bool {
+		return !strings.ContainsAny(word, "0123456789") || slices.ContainsFunc(r.Hosts, func(h Host) bool { return h.Name == word })
+	})
+}

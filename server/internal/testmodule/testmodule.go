@@ -167,6 +167,11 @@ func tidy(ctx context.Context, t tool, parentPath string) error {
 	if _, err := t.run(ctx, "go", "mod", "tidy"); err != nil {
 		return err
 	}
+	if strings.TrimSpace(imports) == "" { // the parent has no package yet, so it was dropped all the same
+		if _, err := t.run(ctx, "go", "mod", "edit", "-require="+parentPath+"@"+firstVersion(parentPath)); err != nil {
+			return err
+		}
+	}
 	return os.Remove(filepath.Join(t.dir, temporary))
 }
 

@@ -113,6 +113,14 @@ func TestTheParentsDownloadedDependenciesAreReadyToo(t *testing.T) {
 	run(t, made.Dir, "go", "build", "shop.example/shop.git/internal/stock")
 }
 
+func TestAPackageThatIsWrittenLaterCanBeImported(t *testing.T) {
+	isolate(t)
+	dir := files{"go.mod": "module shop\ngo 1.26.0\n"}.write(t, t.TempDir())
+	made := mustInit(t, dir, stub.write(t, t.TempDir()))
+	files{"internal/stock/stock.go": "package stock\n"}.write(t, dir)
+	run(t, made.Dir, "go", "build", "shop/internal/stock")
+}
+
 func TestTheDefaultSourceIsTheOneInTheUsersGoMod(t *testing.T) {
 	isolate(t)
 	top := t.TempDir()
