@@ -32,7 +32,7 @@ func examples() []example {
 		{"raftkv", "TestStore", "TestScriptedNewLeader", []string{"-bug=local", "-bug=verify"}, `^stale read|not linearizable`,
 			`(AppendEntries|RequestVote|RequestPreVote)( response)?|(GET|PUT) /x` + status},
 		{"internal/grpctest", "TestRetries", "", []string{"-bug"}, `charged twice`,
-			`Health/Check|OK|AlreadyExists|HTTP/2 (settings|ping|window update|cancel)( ack)?`},
+			`Health/Check|OK|AlreadyExists|HTTP/2 (settings|ping|window update|cancel|GOAWAY)( ack)?`},
 	}
 }
 
