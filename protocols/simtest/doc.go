@@ -14,8 +14,8 @@
 //
 // A test that exercised nothing fails as not checked. A failure prints the [Cluster.Do] lines that it needs, for a regression test.
 //
-// Every failure is saved in the folder simtest-failures as a recording, which Quorumlab's player steps through. A seed fixes the
-// faults, but not Go's scheduler: it repeats exactly only with [Options.Exact], and only for an unchanged test binary.
+// Every failure is saved in the folder simtest-failures as a recording, which Quorumlab's player steps through. A seed chooses the
+// faults, but doesn't fix Go's scheduler: it repeats exactly only with [Options.Exact], and only for an unchanged test binary.
 //
 // The guide, protocols/docs/simtest.md, has a complete example, the flags and the limits.
 package simtest

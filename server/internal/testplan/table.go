@@ -177,7 +177,7 @@ func suites() []suite {
 
 		{name: "programs", pkg: "wasm", tests: []string{"program_test.go"}},
 
-		{name: "simtest", pkg: "protocols/simtest", tests: []string{"badinput_test.go", "exact_test.go", "guide_test.go"}},
+		{name: "simtest", pkg: "protocols/simtest", tests: []string{"badinput_test.go", "crash_test.go", "exact_test.go", "gap_test.go", "guide_test.go"}},
 		{name: "simtest", pkg: "server/internal/testmodule", tests: []string{"TestTheFirstTestPassesAndFindsABugThatItsCommentSuggests"}},
 
 		{name: "shapes", pkg: "web/drawtest", tests: []string{"TestDrawing"}},
