@@ -3,6 +3,7 @@ package simtest
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
 	"quorumlab/protocols/engine"
@@ -17,6 +18,8 @@ type trial struct {
 	world.Plan
 	exact    bool
 	forMutex bool // exact only because the default mode stopped on a mutex, so it must still report a deadlock
+
+	ignored []string // the messages of Failf that don't end the run, without their numbers
 }
 
 // A result is what a trial gave.
@@ -30,6 +33,12 @@ type result struct {
 
 var numbers = regexp.MustCompile(`[0-9a-f-]*\d[0-9a-f-]*`)
 
+func withoutNumbers(text string) string { return numbers.ReplaceAllString(text, "N") }
+
+func (t trial) ignores(e recording.Event) bool {
+	return e.Kind == recording.Fail && slices.Contains(t.ignored, withoutNumbers(engine.Plain(e.Name)))
+}
+
 // failure is the same for two runs that failed in the same way, whatever their IDs and times. It is "" without a failure.
 func (r *result) failure() string {
 	switch v := r.verdict; {
@@ -38,7 +47,7 @@ func (r *result) failure() string {
 	case len(v.Ops) > 0: // the text depends on which operations show it
 		return v.Title
 	}
-	return r.verdict.Title + ": " + numbers.ReplaceAllString(r.verdict.Text, "N")
+	return r.verdict.Title + ": " + withoutNumbers(r.verdict.Text)
 }
 
 // passed is also true of a run in which nothing got through, which only all seeds together can be failed for.

@@ -20,7 +20,7 @@ const (
 const (
 	recordingFile = "recording"
 	notesFile     = "notes"
-	scriptFile    = "script"
+	listsFile     = "lists"
 	outputFile    = "output"
 	inputsFile    = "inputs"
 )
@@ -50,15 +50,18 @@ func (t trial) task(test, dir string) string {
 	return fmt.Sprintf(childFormat, test, t.Seed, bits, dir)
 }
 
-func (t trial) writeScript(dir string) error {
-	if t.Script == nil {
+// lists returns the fields that listsFile has, as a JSON array.
+func (t *trial) lists() *[2]any { return &[2]any{&t.Script, &t.ignored} }
+
+func (t trial) writeLists(dir string) error {
+	if t.Script == nil && t.ignored == nil {
 		return nil
 	}
-	text, err := json.Marshal(t.Script)
+	text, err := json.Marshal(t.lists())
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(filepath.Join(dir, scriptFile), text, 0o666)
+	return os.WriteFile(filepath.Join(dir, listsFile), text, 0o666)
 }
 
 func readTask() (t trial, test, dir string, err error) {
@@ -70,8 +73,8 @@ func readTask() (t trial, test, dir string, err error) {
 		*on = bits&(1<<i) != 0
 	}
 	t.exact = runtime.GOOS == "wasip1"
-	if script, missing := os.ReadFile(filepath.Join(dir, scriptFile)); missing == nil {
-		err = json.Unmarshal(script, &t.Script)
+	if text, missing := os.ReadFile(filepath.Join(dir, listsFile)); missing == nil {
+		err = json.Unmarshal(text, t.lists())
 	}
 	return t, test, dir, err
 }

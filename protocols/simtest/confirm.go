@@ -12,7 +12,7 @@ import (
 //
 // After a crash at a Save, Go offers two imperfect ways to treat the saves that are now void. If they return, their callers may count
 // them in memory that the test shares. If they end their goroutines (Plan.HaltAtSave), those may leave a mutex locked or a WaitGroup
-// waiting. Either can fail correct code, so a failure stands only if it occurs in both ways.
+// waiting. Either can fail correct code, so a failure stands only if the seed fails in both ways.
 func (s *supervisor) check(seed uint64) (*result, error) {
 	t := trial{Plan: world.Plan{Seed: seed, HaltAtSave: s.haltFirst}, exact: s.Exact}
 	first, err := s.complete(t)
@@ -51,6 +51,10 @@ func (s *supervisor) choose(first, second *result) *result {
 		s.haltFirst = second.HaltAtSave && second.exact == first.exact // the next seeds probably need one run that way
 		return second
 	}
+	// The two ways failed differently, as they also do if a count in shared memory makes one bug fail two assertions.
+	if bug := s.beyondHalt(halted); bug != nil {
+		return bug
+	}
 	plain.verdict = recording.Verdict{Outcome: history.NotChecked, Title: "not checked", Step: recording.Pending, Idle: true,
 		Text: "its failure depends on how far a crashed goroutine gets past a Save, so the test may keep counts that a crash would lose"}
 	return plain
@@ -74,11 +78,52 @@ func (s *supervisor) recurs(failure string, t trial) bool {
 	if slices.Contains(s.ruledOut, failure) {
 		return false
 	}
+	if s.someSeed(t, func(r *result) bool { return r.failure() == failure }) {
+		return true
+	}
+	s.ruledOut = append(s.ruledOut, failure)
+	return false
+}
+
+// beyondHalt returns a run of this seed whose failure is not explained by ending a goroutine, or nil. It reruns the seed without the
+// assertions that are, because the first failure ends a run and would hide the others.
+func (s *supervisor) beyondHalt(halted *result) *result {
+	for s.followsEveryHalt(halted) {
+		t := halted.trial
+		t.ignored = append(slices.Clone(t.ignored), withoutNumbers(halted.verdict.Text))
+		next, err := s.complete(t)
+		if err != nil || next.failure() == "" || next.failure() == halted.failure() { // only Failf can be ignored
+			return nil
+		}
+		halted = next
+	}
+	return halted
+}
+
+// followsEveryHalt reports whether a run's failure occurs wherever a random crash ends a goroutine, which suggests that ending it is
+// the cause. Scripted crashes can't show that, because they land at the same Save in every seed.
+func (s *supervisor) followsEveryHalt(halted *result) bool {
+	failure := halted.failure()
+	if slices.Contains(s.blamedOnHalts, failure) {
+		return true
+	}
+	isException := func(r *result) bool {
+		return r.notes.LostSave && r.verdict.Outcome != history.NotChecked && r.failure() != failure
+	}
+	scripted, inconsistent := halted.notes.Script == nil, len(halted.verdict.Ops) > 0 // a history doesn't depend on shared memory
+	if scripted || inconsistent || s.someSeed(halted.trial, isException) {
+		return false
+	}
+	s.blamedOnHalts = append(s.blamedOnHalts, failure)
+	return true
+}
+
+// someSeed reports whether one of the default seeds has a matching result when it runs as in t.
+func (s *supervisor) someSeed(t trial, matches func(*result) bool) bool {
 	for t.Seed = 1; t.Seed <= defaultRuns; t.Seed++ {
-		if r, err := s.complete(t); err == nil && r.failure() == failure {
+		if r, err := s.complete(t); err == nil && matches(r) {
 			return true
 		}
 	}
-	s.ruledOut = append(s.ruledOut, failure)
 	return false
 }

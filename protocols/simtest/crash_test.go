@@ -45,6 +45,25 @@ func transfers(c *Cluster, atomic bool) {
 	keepPosting(c, "http://bank/transfer")
 }
 
+// countedTransfers is a bank with two saves, which the test compares with a count in shared memory. So a torn transfer fails at
+// bob's account if the void Save returns, and at alice's if it doesn't.
+func countedTransfers(c *Cluster) {
+	var count atomic.Int32
+	c.Server("bank", func(n *Node) {
+		for _, account := range []string{"bob", "alice"} {
+			if entries := len(n.Load(account)); entries != int(count.Load()) {
+				n.Failf("%s has %d entries for %d transfers", account, entries, count.Load())
+			}
+		}
+		http.Serve(n.Listen(80), http.HandlerFunc(func(http.ResponseWriter, *http.Request) {
+			n.Save("alice", append(n.Load("alice"), '-'))
+			n.Save("bob", append(n.Load("bob"), '+'))
+			count.Add(1)
+		}))
+	})
+	keepPosting(c, "http://bank/transfer")
+}
+
 // A ledger is a store that acknowledges orders, and what the test knows about it through shared memory.
 type ledger struct {
 	mu      sync.Mutex
@@ -97,6 +116,34 @@ func TestRandomCrashesFindBugsAtASaveAndPassCorrectCode(t *testing.T) {
 	}{
 		"two saves": {func(c *Cluster) { transfers(c, false); c.RandomFaults(3 * time.Second) }, "add up to -1"},
 		"one save":  {func(c *Cluster) { transfers(c, true); c.RandomFaults(3 * time.Second) }, ""},
+
+		"two saves and a count": {func(c *Cluster) { countedTransfers(c); c.RandomFaults(3 * time.Second) }, "^alice has"},
+		"two saves and a count, in a regression test": {func(c *Cluster) {
+			countedTransfers(c)
+			c.Do("crash bank after-save=alice")
+			c.Do("restart bank")
+		}, "^alice has"},
+		"two saves, after a check of a gauge around them": {func(c *Cluster) {
+			var inFlight atomic.Int32
+			var bank atomic.Pointer[Node]
+			serve(c, "bank", func(n *Node, _ *http.Request) string {
+				bank.Store(n)
+				inFlight.Add(1)
+				n.Save("alice", append(n.Load("alice"), '-'))
+				n.Save("bob", append(n.Load("bob"), '+'))
+				inFlight.Add(-1)
+				return ""
+			})
+			keepPosting(c, "http://bank/transfer")
+			c.RandomFaults(3 * time.Second)
+			time.Sleep(20 * time.Second)
+			if count := inFlight.Load(); count != 0 {
+				c.Failf("%d requests are still in flight", count)
+			}
+			if n := bank.Load(); len(n.Load("alice")) != len(n.Load("bob")) {
+				c.Failf("a transfer is torn")
+			}
+		}, "is torn"},
 		"a handler that crashes its own host": {func(c *Cluster) {
 			serve(c, "bank", func(n *Node, _ *http.Request) string {
 				n.Save("k", []byte{})

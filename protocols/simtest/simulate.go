@@ -13,6 +13,7 @@ import (
 func (j *job) simulate(t trial, out, notes io.Writer) error {
 	header := recording.Header{Test: j.t.Name(), Seed: t.Seed, Exact: t.exact, Consistency: j.Consistency}
 	recorder, failedBefore := world.NewRecorder(out, header), j.t.Failed()
+	recorder.Ignores = t.ignores
 	defer log.SetOutput(log.Writer())
 	defer stacks.ShowProcesses()()
 	lookups := refuseLookups()

@@ -38,10 +38,11 @@ type supervisor struct {
 	host    *exact.Host // nil until a run needs it
 	hostErr error
 
-	haltFirst  bool     // see check
-	ruledOut   []string // failures that occur in only one of its two ways
-	mutexRuns  int
-	mutexPlace string
+	haltFirst     bool     // see check
+	ruledOut      []string // failures that occur in only one of its two ways
+	blamedOnHalts []string // see followsEveryHalt
+	mutexRuns     int
+	mutexPlace    string
 }
 
 func (s *supervisor) close() {
@@ -61,7 +62,7 @@ func (s *supervisor) run(t trial) (*result, error) {
 		return nil, err
 	}
 	defer os.RemoveAll(dir)
-	if err := t.writeScript(dir); err != nil {
+	if err := t.writeLists(dir); err != nil {
 		return nil, err
 	}
 	status, stalled, err := s.runChild(t, dir)

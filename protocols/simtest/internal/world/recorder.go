@@ -19,6 +19,8 @@ const reserve = 16 * recording.TextMax
 //
 // Create it outside the synctest bubble, so that its exported methods work from there even if the bubble is stuck.
 type Recorder struct {
+	Ignores func(recording.Event) bool // says which events to leave out; may be nil
+
 	out     io.Writer
 	done    chan struct{}
 	written atomic.Int64
@@ -111,6 +113,9 @@ func (r *Recorder) retransmission(now engine.Time, host string, lost int, send r
 
 // event records what a host did. The host "" is the test itself.
 func (r *Recorder) event(now engine.Time, host string, e recording.Event) {
+	if r.Ignores != nil && r.Ignores(e) {
+		return
+	}
 	r.update(now, func() {
 		if r.add(host, e); e.Kind != recording.Send {
 			r.flush()
