@@ -4,12 +4,12 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
-	"regexp"
 	"slices"
 	"strings"
 
 	"quorumlab/protocols/history"
 	"quorumlab/protocols/internal/recording"
+	"quorumlab/protocols/internal/shell"
 	"quorumlab/protocols/simtest/internal/exact"
 )
 
@@ -69,8 +69,8 @@ func retryFlags(failed *result) []string {
 func (j *job) retryCommand(flags ...string) string {
 	if sources, _ := fs.Glob(os.DirFS(startDir), "*_test.go"); len(sources) == 0 { // a binary from go test -c
 		binary, _ := os.Executable()
-		return "cd " + shellLine(startDir) + " && " +
-			shellLine(slices.Concat([]string{binary, "-test.run", runPattern(j.t.Name())}, flags, userArgs(startArgs))...)
+		return "cd " + shell.Line(startDir) + " && " +
+			shell.Line(slices.Concat([]string{binary, "-test.run", runPattern(j.t.Name())}, flags, userArgs(startArgs))...)
 	}
 	words := []string{"go", "-C", startDir, "test"}
 	for _, name := range []string{"-race", "-tags", "-ldflags"} {
@@ -78,15 +78,5 @@ func (j *job) retryCommand(flags ...string) string {
 			words = append(words, name+"="+value)
 		}
 	}
-	return shellLine(slices.Concat(words, []string{"-run", runPattern(j.t.Name())}, flags, userArgs(startArgs))...)
-}
-
-func shellLine(words ...string) string {
-	plain, quoted := regexp.MustCompile(`^[\w./=:,-]+$`), slices.Clone(words)
-	for i, word := range words {
-		if !plain.MatchString(word) {
-			quoted[i] = "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
-		}
-	}
-	return strings.Join(quoted, " ")
+	return shell.Line(slices.Concat(words, []string{"-run", runPattern(j.t.Name())}, flags, userArgs(startArgs))...)
 }

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"quorumlab/protocols/internal/recording"
+	"quorumlab/protocols/internal/shell"
 )
 
 const failuresDir = "simtest-failures"
@@ -38,7 +39,7 @@ func (j *job) save(r *recording.Recording) string {
 	}
 	saved, command := "saved: "+base+".txt\n", []string{"quorumlab", "run", base + ".txt", "--format", "html"}
 	if err := writePage(base+".html", command); err != nil {
-		return saved + "open:  " + err.Error() + "\n       " + shellLine(command...) + " > " + shellLine(base+".html")
+		return saved + "open:  " + err.Error() + "\n       " + shell.Line(command...) + " > " + shell.Line(base+".html")
 	}
 	return saved + "open:  " + base + ".html"
 }

@@ -11,6 +11,7 @@ import (
 	"strings"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/shell"
 	"quorumlab/protocols/scenario"
 )
 
@@ -62,7 +63,7 @@ func howToOpen(test, text string, p *engine.Protocol) string {
 	}
 	page := strings.TrimSuffix(path, ".txt") + ".html"
 	commands := fmt.Sprintf("read the run:    quorumlab run %[1]s\nstep through it: quorumlab run %[1]s --format html > %[2]s",
-		shellWord(path), shellWord(page))
+		shell.Line(path), shell.Line(page))
 	if slices.ContainsFunc(p.Roles, isUsers) {
 		commands += "\nquorumlab lacks your protocol " + p.Name + "; in its place, use a program that calls site.Main " +
 			"(see protocols/docs/own-module.md)"
@@ -85,14 +86,4 @@ func save(test, text string) (path string, err error) {
 func isUsers(role engine.Role) bool {
 	constructor := runtime.FuncForPC(reflect.ValueOf(role.New).Pointer())
 	return constructor != nil && !strings.HasPrefix(constructor.Name(), "quorumlab/")
-}
-
-func shellWord(word string) string {
-	switch {
-	case regexp.MustCompile(`^[\w./-]+$`).MatchString(word):
-		return word
-	case runtime.GOOS == "windows":
-		return `"` + word + `"`
-	}
-	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
 }
