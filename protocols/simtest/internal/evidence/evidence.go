@@ -5,15 +5,12 @@ package evidence
 
 import (
 	"slices"
-	"strings"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/recording"
+	"quorumlab/protocols/simtest/internal/label"
 	"quorumlab/protocols/simtest/internal/world"
 )
-
-// tlsAlert is the label of a message that ends a handshake.
-const tlsAlert = "TLS alert"
 
 // grace is how long a restarted server may take before its silence counts against it.
 const grace = engine.Time(engine.Second)
@@ -191,22 +188,16 @@ func (w *walk) sent(p *process, e *recording.Event) {
 	case e.Role == recording.Response:
 		p.succeeded = true
 	case e.Role != recording.Error:
-	case e.Name == tlsAlert:
+	case e.Name == label.TLSAlert:
 		p.alert.keepFirst(w.Recording, e.To)
 		w.processes[e.To].alert.keepFirst(w.Recording, p.Name)
-	case isUnrouted(e):
+	case label.IsUnrouted(e.Name, e.Text):
 		p.unrouted.keepFirstError(w.Recording, e)
 		p.firstError.keepFirstError(w.Recording, e)
 	default:
 		p.refused = true
 		p.firstError.keepFirstError(w.Recording, e)
 	}
-}
-
-// isUnrouted reports whether an error says that the request reached no handler.
-func isUnrouted(e *recording.Event) bool {
-	status, _, _ := strings.Cut(e.Name, " ")
-	return slices.Contains([]string{"404", "405", "501", "Unimplemented"}, status) || strings.Contains(e.Text, "rpc: can't find ")
 }
 
 func (w *walk) endProcess(p *process, at engine.Time) {

@@ -9,6 +9,7 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/recording"
+	"quorumlab/protocols/simtest/internal/label"
 )
 
 // A Gap is a reason why the runs so far prove nothing.
@@ -62,7 +63,7 @@ func (t *Totals) handshakesFail() (gaps []Gap) {
 	for _, h := range t.hosts {
 		exchanged := h.succeeded || h.calledOthers || h.firstError.run != nil
 		if h.alert.run != nil && !h.Client && !exchanged {
-			gaps = append(gaps, Gap{"every TLS handshake between " + h.alert.detail + " and " + h.Name + " failed", advice, h.alert.run, tlsAlert})
+			gaps = append(gaps, Gap{"every TLS handshake between " + h.alert.detail + " and " + h.Name + " failed", advice, h.alert.run, label.TLSAlert})
 		}
 	}
 	return gaps

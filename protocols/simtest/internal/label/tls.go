@@ -105,10 +105,10 @@ func (t *tlsRecords) decode(m *message, data []byte) bool {
 			reason += t.endRecord()
 		}
 	}
-	// Each message gets a new item, so that no name ends in "(continued)": the verdict of a run looks for "TLS alert".
+	// Each message gets a new item, so that no name ends in "(continued)": the verdict of a run looks for TLSAlert.
 	switch {
 	case has[tlsFailure]:
-		m.add(&item{role: recording.Error, name: "TLS alert"}, reason)
+		m.add(&item{role: recording.Error, name: TLSAlert}, reason)
 	case has[tlsData]:
 	case has[tlsHandshake]:
 		m.add(control("TLS handshake"), "")
