@@ -49,7 +49,7 @@ func (c *Cluster) Do(line string) {
 
 // RandomFaults crashes servers, also just before or after a Save, and cuts, slows or drops packets on links, for d of simulated time.
 // Up to two faults overlap. Most last under 2 seconds, and some up to two thirds of d. It returns with its faults repaired; repairing
-// a cut heals every link.
+// a partition heals every link.
 func (c *Cluster) RandomFaults(d time.Duration) { c.must(c.world.RandomFaults(d)) }
 
 // Failf fails the run at this event, and returns. In a host's code, use [Node.Failf], which ignores crashed processes.

@@ -52,7 +52,7 @@ func (n *Node) Listen(port int) net.Listener {
 	return l
 }
 
-// DialContext is like that of [net.Dialer], with its keepalives. The address has a host's name, as in "bank:80", or is that of a
+// DialContext is like [net.Dialer.DialContext], with its keepalives. The address has a host's name, as in "bank:80", or is that of a
 // listener. An unknown host, or a network other than TCP, fails the run.
 func (n *Node) DialContext(ctx context.Context, network, address string) (net.Conn, error) {
 	return n.process.Dial(ctx, network, address)

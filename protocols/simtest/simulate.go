@@ -39,7 +39,7 @@ func (j *job) simulate(t trial, out, notes io.Writer) error {
 	return recorder.Err()
 }
 
-// checkDeadlock aborts a run that leaves a goroutine waiting for a mutex for good. In exact mode, that would only block it.
+// checkDeadlock aborts a run that leaves a goroutine waiting for a mutex forever. In exact mode, that would only block it.
 func checkDeadlock(w *world.World) {
 	w.Mute()
 	if text := stacks.Deadlock(w.HasCrashed); text != "" {

@@ -72,8 +72,7 @@ func TestTheGuidesExampleRunsInAnotherModule(t *testing.T) {
 	out, _ := cmd.CombinedOutput() // two of its tests fail
 	wanted := []string{"--- PASS: TestAWrite", "--- FAIL: TestWrong", "--- FAIL: TestOwn", "lacks your protocol mine"}
 	for line := range strings.Lines(failure) {
-		start, _, _ := strings.Cut(line, "/tmp/")
-		start, _, _ = strings.Cut(start, "…")
+		start, _, _ := strings.Cut(line, "…")
 		wanted = append(wanted, strings.TrimSpace(start))
 	}
 	for _, want := range wanted {

@@ -59,7 +59,7 @@ func play(t testing.TB, p *engine.Protocol, text string) *scenario.Result {
 	return res
 }
 
-// withLine quotes the line of an error, because a raw string has no line numbers of its own.
+// withLine quotes the line of an error, because a raw string has no line numbers.
 func withLine(err error, text string) string {
 	e, ok := errors.AsType[*scenario.Error](err)
 	lines := strings.Split(text, "\n")

@@ -62,11 +62,11 @@ func (e *example) keepFirstError(r *recording.Recording, response *recording.Eve
 type host struct {
 	recording.Host
 	succeeded, calledOthers bool // it has sent a response that is no error; it has received one
-	refused                 bool // it has sent an error other than those of unrouted
+	refused                 bool // it has sent an error from a handler
 	firstError              example
 	unrouted                example // it said that it doesn't have a path or method
 	alert                   example // a TLS handshake with it failed
-	silent                  example // after a restart, it left those who called it without a word
+	silent                  example // after a restart, it did not respond to a connection
 	recovered               bool    // it has sent data after a restart
 }
 

@@ -26,7 +26,7 @@ type faultTracker struct {
 	cut       map[link]bool
 	lastCut   map[link]*fault // even if it has healed, since a message sent before that is still lost
 	degraded  map[link]*fault // by link or set
-	changed   engine.Time     // when a host or a cut last did
+	changed   engine.Time     // when a host or a link last went down or came back
 	restarts  int
 
 	unanswered map[link]bool   // the last data between the two was a request in this direction

@@ -38,7 +38,7 @@ type pgSession struct {
 	challenged bool        // the client's next message is a password
 	ready      bool        // the start-up is over
 	pending    []pgRequest // without a complete response yet; at most pendingMax
-	untied     bool        // for good: there were more
+	untied     bool        // never reset: there were more
 }
 
 // A pgRequest is a client's message that the server answers.

@@ -157,7 +157,7 @@ func excerptOf(start []byte, length int) (excerpt string, ok bool) {
 	case len(start) == length && isText(start):
 		return redact(start), true
 	case len(start) < length && !slices.ContainsFunc(start, isBinary):
-		var r redactor // what it withholds at the cut may be the start of a userinfo, so it is never released
+		var r redactor // the last bytes may be the start of a userinfo, so they are never released
 		return r.next(start) + "…", true
 	}
 	return "(" + size(length) + ")", false

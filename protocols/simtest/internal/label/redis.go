@@ -39,7 +39,7 @@ var (
 // A redisSession ties replies to commands, by their order.
 type redisSession struct {
 	pending       []redisCommand // without a reply yet; at most pendingMax
-	untied        bool           // for good: replies no longer match commands, so any of them may hold a password
+	untied        bool           // never reset: replies no longer match commands, so any of them may hold a password
 	secretInMulti bool           // since the last MULTI, so the reply to EXEC may hold a password
 }
 

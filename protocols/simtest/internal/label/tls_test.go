@@ -71,7 +71,7 @@ func httpsTraffic(t *testing.T, version int, client, server *tls.Config) []write
 	})
 }
 
-// records gives each TLS record a message of its own.
+// records puts each TLS record in a separate message.
 func records(writes []write) (cut []write) {
 	for _, w := range writes {
 		for rest := w.data; rest != ""; {

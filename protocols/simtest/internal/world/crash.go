@@ -122,5 +122,5 @@ func (w *World) Running(id string) *Process {
 	return nil
 }
 
-// HasCrashed reports whether a stacks.ProcessID is that of a crashed process.
+// HasCrashed reports whether the process with this stacks.ProcessID has crashed.
 func (w *World) HasCrashed(id string) bool { return id != "" && w.Running(id) == nil }

@@ -34,7 +34,7 @@ func (w *World) keepAlive() {
 	w.schedule(max(next, w.now()+keepaliveTick), w.keepAlive)
 }
 
-// probeHalfOpen sends a keepalive now on each connection whose peer has gone without a word.
+// probeHalfOpen sends a keepalive now on each connection whose peer has crashed silently.
 func (w *World) probeHalfOpen() {
 	w.mu.Lock()
 	defer w.mu.Unlock()

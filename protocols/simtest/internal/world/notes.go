@@ -50,7 +50,7 @@ func (w *World) Reach(state string) {
 	w.reach(state)
 }
 
-// Reach is like that of World, but ignores a crashed process.
+// Reach is like [World.Reach], but ignores a crashed process.
 func (p *Process) Reach(state string) {
 	p.w.mu.Lock()
 	defer p.w.mu.Unlock()
