@@ -24,10 +24,10 @@ func systemTools() []string {
 		"quorumlab/protocols/internal/recording"}
 }
 
-// forTests are the packages that only the tests of engines import.
+// forTests are the packages that only tests and their helpers import.
 func forTests() []string {
 	return []string{"quorumlab/protocols/internal/readback", "quorumlab/protocols/internal/runtest", "quorumlab/protocols/internal/stagetest",
-		"quorumlab/protocols/members/internal/discoverytest"}
+		"quorumlab/protocols/internal/shell", "quorumlab/protocols/members/internal/discoverytest"}
 }
 
 // registries are the packages that list a family's engines.
