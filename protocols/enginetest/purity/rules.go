@@ -15,7 +15,7 @@ func forEngines() []string {
 
 // notEngines are the folders below protocols that hold no engine.
 func notEngines() []string {
-	return []string{"engine", "sim", "scenario", "enginetest", "all", "search", "history", "causality", "challenge", "configfile", "conformance", "cost", "experiment", "export", "link", "recorded", "roleplay", "roomlog", "script", "simtest", "tracing"}
+	return []string{"engine", "sim", "scenario", "enginetest", "all", "search", "history", "causality", "challenge", "configfile", "conformance", "cost", "experiment", "export", "link", "maelstrom", "recorded", "roleplay", "roomlog", "script", "simtest", "tracing"}
 }
 
 // systemTools are the packages below compose and internal that read or drive a run, and take no part in it.
