@@ -2,6 +2,8 @@
 package check
 
 import (
+	"cmp"
+	"slices"
 	"time"
 
 	"quorumlab/protocols/maelstrom/internal/trace"
@@ -33,6 +35,40 @@ type Latency struct{ Median, Max time.Duration }
 
 // Run checks a run whose workload finished. The same run always gives the same report.
 func Run(run *trace.Run, o Options) Report {
+	if len(run.Ops) == 0 {
+		return Report{Findings: []trace.Finding{nothingChecked("no client sent a request", runLonger)}}
+	}
 	var r Report
+	switch run.Workload {
+	case "echo":
+		r.Findings = checkEcho(run)
+	case "unique-ids":
+		r.Findings = checkIDs(run)
+	}
+	r.Findings = append(r.Findings, checkRequestTypes(run)...)
+	r.Findings = append(r.Findings, checkAvailability(run, o.Availability)...)
+	r.Findings = append(r.Findings, checkFinalReads(run)...)
+	r.Findings = ranked(r.Findings)
 	return r
+}
+
+// ranked sorts findings by severity, and keeps the first of each kind. A failure is a verdict, so it replaces any NotChecked.
+func ranked(findings []trace.Finding) []trace.Finding {
+	slices.SortStableFunc(findings, func(a, b trace.Finding) int { return cmp.Compare(a.Severity, b.Severity) })
+	var kept []trace.Finding
+	for _, f := range findings {
+		replaced := f.Severity == trace.NotChecked && findings[0].Severity == trace.Failure
+		repeated := slices.ContainsFunc(kept, func(k trace.Finding) bool { return k.Kind == f.Kind })
+		if !replaced && !repeated {
+			kept = append(kept, f)
+		}
+	}
+	return kept
+}
+
+const runLonger = "Raise --time-limit or --rate."
+
+// nothingChecked is the finding of a run that is too short or too broken to have a verdict.
+func nothingChecked(reason, hint string) trace.Finding {
+	return trace.Finding{Severity: trace.NotChecked, Kind: "nothing to check", Text: reason, Hint: hint}
 }

@@ -43,3 +43,16 @@ func recordedVerdicts(t *testing.T) (all []recordedVerdict) {
 	}
 	return all
 }
+
+func TestVerdictsAgreeWithMaelstrom(t *testing.T) {
+	for _, v := range recordedVerdicts(t) {
+		if v.Workload != "unique-ids" {
+			continue
+		}
+		findings := Run(v.run(), Options{Model: v.Model}).Findings
+		failed := len(findings) > 0 && findings[0].Severity == trace.Failure
+		if failed == (v.Valid == true) {
+			t.Errorf("%s: Maelstrom's verdict is %v, but the findings are %+v", v.Name, v.Valid, findings)
+		}
+	}
+}

@@ -1,0 +1,91 @@
+package check
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"quorumlab/protocols/maelstrom/internal/trace"
+)
+
+// checkIDs requires that no two responses have the same ID. IDs are compared as JSON texts, so long numbers keep all their digits.
+func checkIDs(run *trace.Run) []trace.Finding {
+	ops := succeeded(run, "generate")
+	slices.SortStableFunc(ops, func(a, b *trace.Op) int { return cmp.Compare(a.Return, b.Return) })
+	owners := make(map[string]*trace.Op, len(ops))
+	var first, second *trace.Op
+	for _, op := range ops {
+		id := trace.JSON(op.Out["id"])
+		if owners[id] == nil {
+			owners[id] = op
+		} else if second == nil {
+			first, second = owners[id], op
+		}
+	}
+	if second == nil {
+		return nil
+	}
+	if second.Response < first.Response {
+		first, second = second, first
+	}
+	id := show(first.Out["id"])
+	text := fmt.Sprintf("%s and %s both returned the ID %s", first.Node, second.Node, id)
+	if first.Node == second.Node {
+		text = fmt.Sprintf("%s returned the ID %s twice", first.Node, id)
+	}
+	text += fmt.Sprintf(" (%s in %d responses)", showCount(len(ops)-len(owners), "duplicate"), len(ops))
+	return []trace.Finding{explained(run, trace.Finding{Kind: "duplicate ID", Text: text}, whyDuplicate(run, first, second))}
+}
+
+// whyDuplicate explains two responses with one ID, given in order of sending.
+func whyDuplicate(run *trace.Run, first, second *trace.Op) explanation {
+	if first.Response == 0 {
+		return explanation{}
+	}
+	id := show(first.Out["id"])
+	a, b := run.Message(first.Response), run.Message(second.Response)
+	gap := showTime(sentAt(run, b) - sentAt(run, a))
+	e := explanation{citations: []trace.Citation{
+		sent(a.ID, "%s returns the ID %s to %s.", first.Node, id, first.Client),
+		sent(b.ID, "%s returns the same ID, %s, to %s %s later.", second.Node, id, second.Client, gap),
+	}}
+	restart := findFault(run, "restart", first.Node, a.Sent, b.Sent+1)
+	readA, readB := serviceReadOfID(run, first), serviceReadOfID(run, second)
+	switch {
+	case readA != nil && readB != nil:
+		e.hint = fmt.Sprintf("Both requests read the same value from %s. A read reserves nothing: claim the ID with cas.", readA.From)
+		for _, m := range []*trace.Message{readA, readB} {
+			e.citations = append(e.citations, sent(m.ID, "%s reads %s from %s.", m.To, show(trace.Decode(m.Body)["value"]), m.From))
+		}
+	case isMessageID(first) && isMessageID(second):
+		e.hint = "Both IDs equal the msg_id of their requests. Each client counts its own messages, so msg_id is not unique."
+	case first.Node != second.Node:
+		e.hint = "Two different nodes generated the same ID, so nothing in it tells the nodes apart. Include the node's own ID."
+	case restart != never:
+		e.hint = fmt.Sprintf("%s was killed between the two responses. Its new process repeats the IDs of the old one.", first.Node)
+		e.citations[1] = sent(b.ID, "%s, killed and then restarted at %s, returns the ID %s again.", first.Node, stepTime(run, restart), id)
+	case run.Message(second.Request).Landed <= a.Sent:
+		e.hint = fmt.Sprintf("%s was handling both requests at once. Check that taking the next ID is atomic.", first.Node)
+	default:
+		e.hint = fmt.Sprintf("One process returned the ID twice, %s apart and with no restart. Nothing in the ID changed in that time.", gap)
+	}
+	return e
+}
+
+func isMessageID(op *trace.Op) bool { return trace.JSON(op.Out["id"]) == trace.JSON(op.In["msg_id"]) }
+
+// serviceReadOfID returns a service's response to a read that the node made during an operation, if its value is the operation's
+// ID or one less. Otherwise it returns nil.
+func serviceReadOfID(run *trace.Run, op *trace.Op) *trace.Message {
+	id, isInt := trace.Int(op.Out["id"])
+	for i := op.Response - 1; isInt && i > op.Request; i-- {
+		m := run.Message(i)
+		if m.To != op.Node || m.Type != "read_ok" || !slices.Contains(run.Services, m.From) {
+			continue
+		}
+		if value, ok := trace.Int(trace.Decode(m.Body)["value"]); ok && (value == id || value == id-1) {
+			return m
+		}
+	}
+	return nil
+}
