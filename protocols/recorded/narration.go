@@ -158,6 +158,10 @@ func faultText(f *recording.Fault) (title, sentence string) {
 		}
 	case "restart":
 		title = hosts[0] + " restarts"
+	case "pause":
+		title = hosts[0] + " is paused"
+	case "resume":
+		title = hosts[0] + " resumes"
 	case "isolate":
 		title = hosts[0] + " is isolated"
 	case "cut":

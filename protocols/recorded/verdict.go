@@ -56,6 +56,9 @@ func (r *replay) checks() (checks []engine.RecordedCheck) {
 	if v.Outcome == history.NotChecked {
 		return []engine.RecordedCheck{{Name: "test", Title: "The test's checks", Says: v.Title + ": " + v.Text, Verdict: engine.Degraded}}
 	}
+	if r.Checker != "" {
+		return []engine.RecordedCheck{r.checkerCheck()}
+	}
 	operations, applies := v, true
 	if len(v.Ops) == 0 {
 		operations, applies = r.CheckHistory()
@@ -70,6 +73,15 @@ func (r *replay) checks() (checks []engine.RecordedCheck) {
 		return checks // the recording may have been cut before an assertion failed
 	}
 	return append(checks, assertions)
+}
+
+func (r *replay) checkerCheck() engine.RecordedCheck {
+	c := engine.RecordedCheck{Name: "checker", Title: "The " + brief(r.Checker) + " checker found no failure"}
+	if v := r.verdict; v.Outcome == history.Violated {
+		c.Title = "The " + brief(r.Checker) + " checker finds no failure"
+		c.Verdict, c.Says, c.Event = engine.Broken, v.Text, r.moment(v.Step).Event
+	}
+	return c
 }
 
 func (r *replay) historyCheck(v recording.Verdict) engine.RecordedCheck {
@@ -103,8 +115,13 @@ func (r *replay) chapters() []engine.Moment {
 	return chapters
 }
 
-// capital is for a verdict's title, which starts with a lower-case word of ours.
-func capital(title string) string { return string(title[0]-'a'+'A') + title[1:] }
+// capital is for a verdict's title, which is not empty.
+func capital(title string) string {
+	if title[0] < 'a' || title[0] > 'z' {
+		return title
+	}
+	return string(title[0]-'a'+'A') + title[1:]
+}
 
 // answer returns the protocol's Answer. Its counters follow the run, and its verdict is on the whole recording.
 func (r *replay) answer(info *engine.Recorded) func(*engine.Answer) {

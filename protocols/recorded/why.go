@@ -24,8 +24,11 @@ type explanation struct {
 	texts map[int]string // by step
 }
 
-// why returns the reasons for a violation, in order of time.
+// why returns a checker's citations, or else the reasons for a violation, in order of time.
 func (r *replay) why() (reasons []engine.Reason) {
+	if r.Checker != "" {
+		return r.citations()
+	}
 	if r.verdict.Outcome != history.Violated {
 		return nil
 	}
@@ -44,6 +47,13 @@ func (r *replay) why() (reasons []engine.Reason) {
 			who = "The test"
 		}
 		reasons = append(reasons, r.reason(r.verdict.Step, who+" fails"+ending(brief(r.verdict.Text))))
+	}
+	return reasons
+}
+
+func (r *replay) citations() (reasons []engine.Reason) {
+	for _, c := range r.Explanation.Citations {
+		reasons = append(reasons, r.reason(r.CitedStep(c), engine.Plain(c.Text)))
 	}
 	return reasons
 }

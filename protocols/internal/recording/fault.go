@@ -26,8 +26,9 @@ type faultForm struct {
 	usage   string
 }
 
-func faultForms() []faultForm {
-	return []faultForm{
+// faultForms returns the verbs of a version of the format.
+func faultForms(version int) []faultForm {
+	forms := []faultForm{
 		{"crash", []int{1}, []string{"silent"}, "crash HOST [silent=true]"},
 		{"restart", []int{1}, nil, "restart HOST"},
 		{"partition", nil, nil, "partition HOST... | HOST..."},
@@ -37,19 +38,23 @@ func faultForms() []faultForm {
 		{"link", []int{2}, []string{"latency", "loss", "both"}, "link FROM TO [latency=5ms] [loss=10%] [both=true]"},
 		{"set", []int{0}, []string{"latency", "loss"}, "either set latency=5ms or set loss=10%"},
 	}
+	if version == 1 {
+		return forms
+	}
+	return append(forms, faultForm{"pause", []int{1}, nil, "pause HOST"}, faultForm{"resume", []int{1}, nil, "resume HOST"})
 }
 
-// ParseFault reads an action such as "partition a | b c".
+// ParseFault reads an action of format 1, such as "partition a | b c".
 func ParseFault(line string, hosts []Host) (*Fault, error) {
 	words, err := engine.Words(strings.ReplaceAll(strings.TrimSpace(line), "|", " | "))
 	if err != nil {
 		return nil, err
 	}
-	return parseFault(words, hosts)
+	return parseFault(words, hosts, 1)
 }
 
-func parseFault(words []engine.Word, hosts []Host) (*Fault, error) {
-	form, err := formOf(words)
+func parseFault(words []engine.Word, hosts []Host, version int) (*Fault, error) {
+	form, err := formOf(words, version)
 	if err != nil {
 		return nil, err
 	}
@@ -82,13 +87,13 @@ func parseFault(words []engine.Word, hosts []Host) (*Fault, error) {
 	return f, nil
 }
 
-func formOf(words []engine.Word) (faultForm, error) {
+func formOf(words []engine.Word, version int) (faultForm, error) {
 	var verb string
 	if len(words) > 0 {
 		verb = words[0].String()
 	}
 	var verbs []string
-	for _, form := range faultForms() {
+	for _, form := range faultForms(version) {
 		if form.verb == verb {
 			return form, nil
 		}
@@ -148,10 +153,25 @@ func (f *Fault) setOption(w engine.Word) error {
 	return nil
 }
 
+// Process returns the host whose process the action crashes, restarts, pauses or resumes, or else "".
+func (f *Fault) Process() string {
+	switch f.Verb {
+	case "crash", "restart", "pause", "resume":
+		return f.Groups[0][0]
+	}
+	return ""
+}
+
 // IsRepair reports whether the action only undoes faults.
 func (f *Fault) IsRepair() bool {
 	removesLoss := f.Latency == nil && (f.Loss == nil || *f.Loss == 0)
-	return f.Verb == "heal" || f.Verb == "restart" || (f.Verb == "link" || f.Verb == "set") && removesLoss
+	switch f.Verb {
+	case "heal", "restart", "resume":
+		return true
+	case "link", "set":
+		return removesLoss
+	}
+	return false
 }
 
 // SaveCrashLog begins the last log of a process that crashes at a Save. The rest is like `before Save("key")`.

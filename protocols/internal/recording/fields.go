@@ -40,6 +40,15 @@ func (f *fields) next(what string) string {
 	return ""
 }
 
+// filled reads a text that is not empty.
+func (f *fields) filled(what string) string {
+	text := f.next(what)
+	if text == "" {
+		f.failf("%s is empty", what)
+	}
+	return text
+}
+
 func (f *fields) optional() string {
 	if len(f.words) == 0 {
 		return ""

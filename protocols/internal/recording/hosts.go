@@ -19,8 +19,10 @@ func FindHost(hosts []Host, name string) (int, error) {
 	return 0, say.Errorf("unknown host %s; the hosts are %s", engine.Quote(name), hostNames(hosts))
 }
 
-// CheckNewHost says why a host with this name can't be added, or returns nil.
-func CheckNewHost(hosts []Host, name string) error {
+// CheckNewHost says why a host with this name can't be added to a recording of format 1, or returns nil.
+func CheckNewHost(hosts []Host, name string) error { return checkNewHost(hosts, name, HostsMax) }
+
+func checkNewHost(hosts []Host, name string, limit int) error {
 	valid := name != "" && len(name) <= NameMax
 	for i, r := range name {
 		letter := 'a' <= r && r <= 'z' || 'A' <= r && r <= 'Z'
@@ -32,8 +34,8 @@ func CheckNewHost(hosts []Host, name string) error {
 			engine.Quote(Clip(name, 2*NameMax)), NameMax)
 	case slices.ContainsFunc(hosts, func(h Host) bool { return strings.EqualFold(h.Name, name) }):
 		return say.Errorf("duplicate host %s; the names in use are %s", name, hostNames(hosts))
-	case len(hosts) == HostsMax:
-		return say.Errorf("cannot add %s: a run can have at most %d hosts", name, HostsMax)
+	case len(hosts) == limit:
+		return say.Errorf("cannot add %s: a run can have at most %d hosts", name, limit)
 	}
 	return nil
 }

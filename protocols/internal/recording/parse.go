@@ -58,6 +58,7 @@ type parser struct {
 	*Recording
 	fields
 	line      int
+	version   int
 	header    int // lines of it that have been read
 	events    int
 	processes map[string]*process
@@ -69,6 +70,7 @@ type parser struct {
 type process struct {
 	started int // index of the step, or Pending
 	running bool
+	paused  bool // it can still have steps, because what it wrote before may be read later
 }
 
 func parse(text string) (*parser, error) {
@@ -100,15 +102,22 @@ func parse(text string) (*parser, error) {
 
 func (p *parser) statement() {
 	header := [...]string{"recording", "name", "seed", "mode", "consistency"}
+	if p.version == 2 {
+		header[len(header)-1] = "checker"
+	}
 	switch first := p.words[0].Value; {
 	case p.ended:
 		p.failf("only comments can follow the end line")
 	case p.header < len(header):
 		p.headerLine(oneOf(&p.fields, "the header", header[p.header]))
 		p.header++
+	case first == "excerpt" && p.version == 2:
+		p.excerptLine()
+	case (first == "title" || first == "hint" || first == "cite") && p.version == 2:
+		p.explanationLine()
 	case first == "server" || first == "client":
 		h := Host{Client: p.next("server or client") == "client", Name: p.next("a host name")}
-		p.fail(CheckNewHost(p.Hosts, h.Name))
+		p.fail(checkNewHost(p.Hosts, h.Name, p.hostsMax()))
 		p.Hosts, p.processes[h.Name] = append(p.Hosts, h), &process{started: Pending}
 	case first != "" && '0' <= first[0] && first[0] <= '9':
 		p.timedLine()
@@ -128,8 +137,9 @@ func Consistencies() []history.Consistency {
 func (p *parser) headerLine(keyword string) {
 	switch keyword {
 	case "recording":
-		if version := p.number("a version", "", 31); version != Version {
-			p.failf("the recording has format %d, but this version of Quorumlab reads format %d; update Quorumlab", version, Version)
+		p.version = int(p.number("a version", "", 31))
+		if p.version != 1 && p.version != 2 {
+			p.failf("the recording has format %d, but this version of Quorumlab reads formats 1 and 2; update Quorumlab", p.version)
 		}
 	case "name":
 		p.Test = p.next("the test's name")
@@ -139,7 +149,34 @@ func (p *parser) headerLine(keyword string) {
 		p.Exact = oneOf(&p.fields, "a mode", "default", "exact") == "exact"
 	case "consistency":
 		p.Consistency = oneOf(&p.fields, "a consistency model", Consistencies()...)
+	case "checker":
+		p.Checker = p.filled("the checker's name")
 	}
+}
+
+func (p *parser) excerptLine() {
+	p.next("excerpt")
+	if p.ExcerptOf > 0 || len(p.Hosts) > 0 || len(p.Steps) > 0 {
+		p.failf("the excerpt line must directly follow the checker line")
+	}
+	p.ExcerptOf = int(p.number("a number of messages", "", 31))
+	if p.ExcerptOf == 0 {
+		p.failf("expected the number of messages in the whole run, not 0")
+	}
+}
+
+func (p *parser) hostsMax() int {
+	if p.version == 1 {
+		return HostsMax
+	}
+	return HostsMax2
+}
+
+func (p *parser) timeMax() engine.Time {
+	if p.version == 1 {
+		return TimeMax
+	}
+	return TimeMax2
 }
 
 func (p *parser) timedLine() {
@@ -149,8 +186,8 @@ func (p *parser) timedLine() {
 	switch last := p.lastStep(); {
 	case last != nil && len(last.Events) == 0 && (last.Kind == Retransmit || last.Kind == Test):
 		p.failf("the %s step on line %d has no event", string(last.Kind), last.Line)
-	case at > TimeMax:
-		p.failf("the time is past the limit of %v", engine.Duration(TimeMax))
+	case at > p.timeMax():
+		p.failf("the time is past the limit of %v", engine.Duration(p.timeMax()))
 	case at < p.End || at == p.End && kind != "end":
 		p.failf("expected a time after %s; the lines are out of order", string(appendTime(nil, p.End)))
 	}

@@ -25,7 +25,7 @@ func (p *parser) step(s Step) {
 	case Lose:
 		s.Message, s.Reason = p.oldID("m", len(p.Messages)), oneOf(&p.fields, "a reason", Partitioned, RandomLoss, MachineDown, Closed)
 	case Inject:
-		fault, err := parseFault(p.words, p.Hosts)
+		fault, err := parseFault(p.words, p.Hosts, p.version)
 		p.fail(err)
 		s.Fault, p.words = fault, nil
 	}
@@ -60,8 +60,8 @@ func (p *parser) followMessage(s *Step) {
 }
 
 func (p *parser) followProcess(s *Step) {
-	if s.Is("crash") || s.Is("restart") {
-		s.Host = s.Fault.Groups[0][0]
+	if s.Fault != nil {
+		s.Host = s.Fault.Process()
 	}
 	if s.Host == "" || s.Kind == Lose {
 		return
@@ -85,6 +85,12 @@ func (p *parser) followProcess(s *Step) {
 		*state = process{started: len(p.Steps), running: true}
 	case s.Is("crash"):
 		state.running = false
+	case s.Is("pause") && state.paused:
+		p.failf("%s is already paused", s.Host)
+	case s.Is("resume") && !state.paused:
+		p.failf("%s is not paused", s.Host)
+	case s.Is("pause") || s.Is("resume"):
+		state.paused = s.Is("pause")
 	}
 }
 
@@ -145,6 +151,9 @@ func (p *parser) send(s *Step, e *Event) {
 	if e.ID > MessagesMax {
 		p.failf("a recording can have at most %d messages", MessagesMax)
 	}
+	if p.ExcerptOf > 0 && e.ID > p.ExcerptOf {
+		p.failf("the excerpt has more messages than the %d of its run", p.ExcerptOf)
+	}
 	if e.Name == "" {
 		p.failf("the message's name is empty")
 	}
@@ -158,6 +167,9 @@ func (p *parser) send(s *Step, e *Event) {
 }
 
 func (p *parser) call(s *Step, e *Event) {
+	if p.Checker != "" {
+		p.failf("unexpected %s; a recording of format 2 has no operations", string(e.Kind))
+	}
 	if e.ID, e.Name = p.newID("op", len(p.Ops)), p.next("a key"); e.Kind == Write {
 		e.Text = p.optional()
 	}

@@ -81,7 +81,7 @@ func TestEveryTruncationAndLineEditIsAnErrorWithALine(t *testing.T) {
 
 func TestAnImpossibleLineIsNamed(t *testing.T) {
 	for _, c := range [][3]string{
-		{"recording 1", "recording 2", "has format 2"},
+		{"recording 1", "recording 3", "has format 3"},
 		{"linearizable", "strong", "one of linearizable, sequential"},
 		{"server n1", "server KV1", "duplicate host KV1"},
 		{"server n1", `server "a b"`, "invalid host name"},

@@ -12,12 +12,20 @@ import (
 
 // Append adds the lines that begin a recording.
 func (h Header) Append(b []byte) []byte {
-	b = appendText(append(b, "recording "+strconv.Itoa(Version)+"\nname"...), h.Test)
+	b = appendText(append(b, "recording "+strconv.Itoa(h.Version())+"\nname"...), h.Test)
 	mode := "default"
 	if h.Exact {
 		mode = "exact"
 	}
-	return append(b, "\nseed "+strconv.FormatUint(h.Seed, 10)+"\nmode "+mode+"\nconsistency "+string(h.Consistency)+"\n"...)
+	b = append(b, "\nseed "+strconv.FormatUint(h.Seed, 10)+"\nmode "+mode+"\n"...)
+	if h.Version() == 1 {
+		return append(b, "consistency "+string(h.Consistency)+"\n"...)
+	}
+	b = appendText(append(b, "checker"...), h.Checker)
+	if h.ExcerptOf > 0 {
+		b = append(b, "\nexcerpt "+strconv.Itoa(h.ExcerptOf)...)
+	}
+	return append(b, '\n')
 }
 
 // Append adds the line that declares a host.
@@ -91,7 +99,7 @@ func (r *Recording) print(comments bool) []byte {
 			b = s.Events[j].Append(b)
 		}
 	}
-	return AppendEnd(b, r.End)
+	return AppendEnd(r.Explanation.append(b), r.End)
 }
 
 func (r *Recording) comment(s *Step) string {

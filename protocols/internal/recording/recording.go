@@ -1,4 +1,4 @@
-// Package recording reads, writes and checks the text that package simtest records of a run of real code.
+// Package recording reads, writes and checks the text that packages simtest and maelstrom record of a run of real code.
 //
 // protocols/docs/recordings.md describes the format. A recording is data: reading one never runs code, and [Recording.Check] derives
 // the verdict from its events. WebAssembly modules link this package, so it does not use fmt.
@@ -9,18 +9,25 @@ import (
 	"quorumlab/protocols/history"
 )
 
-// Version is the format that this package writes, and the latest that it reads.
-const Version = 1
-
 // The limits of a recording.
 const (
 	BytesMax    = 16 << 20
-	HostsMax    = 50
 	MessagesMax = 100_000
-	TimeMax     = engine.Time(engine.Hour)
 	EventsMax   = 10_000   // in one step
 	TextMax     = 16 << 10 // bytes of one string
 	NameMax     = 63       // bytes of a host name
+
+	// Format 2 raises these two.
+	HostsMax = 50
+	TimeMax  = engine.Time(engine.Hour)
+)
+
+// The limits of format 2.
+const (
+	HostsMax2    = 128
+	TimeMax2     = engine.Time(24 * engine.Hour) // the longest run that the kernel plays by default
+	TitleMax     = 80                            // bytes of a failure's title
+	CitationsMax = 10
 )
 
 // A Recording is one run. [Parse] guarantees the invariants that the fields state.
@@ -29,6 +36,8 @@ type Recording struct {
 	Hosts []Host
 	Steps []Step      // at strictly increasing times, all after 0
 	End   engine.Time // not before the last step
+
+	Explanation Explanation // of the failure; empty in format 1, and without a failure
 
 	// These index the steps. IDs count from 1, so message m7 is Messages[6].
 	Messages []Message
@@ -40,7 +49,21 @@ type Header struct {
 	Test        string
 	Seed        uint64
 	Exact       bool
-	Consistency history.Consistency // what the operations must satisfy
+	Consistency history.Consistency // what the operations must satisfy; empty in format 2
+
+	// Checker names what checked the run while it was recorded, such as "broadcast". It is set in format 2, and only there. Such a
+	// recording has no operations, and has passed unless it ends with a failure.
+	Checker string
+	// ExcerptOf is how many messages the whole run had, if the recording leaves out a part of it. It is 0 in format 1.
+	ExcerptOf int
+}
+
+// Version returns the number of the format that has this header.
+func (h Header) Version() int {
+	if h.Checker != "" {
+		return 2
+	}
+	return 1
 }
 
 // A Host is a machine that runs one process.
@@ -60,7 +83,7 @@ const (
 	Retransmit StepKind = "retransmit" // Host sends the lost Message again, as its only event, even if its process has crashed
 	Refuse     StepKind = "refuse"     // Message finds Host's process down, or its connection Closed; the events are sends (a reset)
 	Lose       StepKind = "lose"       // Message to Host is lost in flight, for Reason; no events
-	Inject     StepKind = "fault"      // Fault is applied; crash and restart set Host, and a crash's events are sends (closes and resets)
+	Inject     StepKind = "fault"      // Fault is applied; crash, restart, pause and resume set Host, and a crash's events are sends (closes and resets)
 	Test       StepKind = "test"       // the test ends the run, on no host; the only event is a Fail, Panic or Abort
 )
 

@@ -1,6 +1,7 @@
 package recording
 
 import (
+	"cmp"
 	"slices"
 
 	"quorumlab/protocols/engine"
@@ -32,7 +33,11 @@ func (r *Recording) Check() Verdict {
 		case Abort:
 			v.Outcome, v.Title = history.NotChecked, "run aborted"
 		}
+		v.Title = cmp.Or(engine.Plain(r.Explanation.Title), v.Title)
 		return v
+	}
+	if r.Checker != "" {
+		return holds()
 	}
 	if !slices.ContainsFunc(r.Messages, r.CarriedData) {
 		return idle("no host received any data over the simulated network")
