@@ -1,0 +1,84 @@
+package workload
+
+import (
+	"maps"
+	"slices"
+	"time"
+
+	"quorumlab/protocols/maelstrom/internal/trace"
+)
+
+const (
+	// Maelstrom's final polls ask for every key at once, and get 10 s in all. These ask for a few keys at a time, and give up only
+	// after 10 s without progress, so that a slow node is not reported as losing messages.
+	finalKeysMax  = 32
+	finalPause    = 200 * time.Millisecond
+	finalPatience = 10 * time.Second
+)
+
+// final reads every log from its start, once on each node.
+func (l *logs) final(c Client, done func()) {
+	if c.Index() >= l.nodes {
+		done()
+		return
+	}
+	c.NewSession()
+	r := &finalReader{client: c, ends: l.ends, behind: slices.Sorted(maps.Keys(l.ends)), positions: offsets{}, done: done}
+	r.startRound()
+}
+
+// A finalReader polls in rounds. A round asks for each key that it has not read to its end, until the key makes no progress.
+type finalReader struct {
+	client    Client
+	ends      offsets
+	positions offsets
+	round     []string      // the keys that this round has yet to ask for
+	behind    []string      // the keys for the next round
+	waited    time.Duration // since the last progress
+	done      func()
+}
+
+func (r *finalReader) startRound() {
+	r.round, r.behind = r.behind, nil
+	r.poll()
+}
+
+func (r *finalReader) poll() {
+	finished := len(r.round)+len(r.behind) == 0
+	switch {
+	case finished || r.waited >= finalPatience:
+		r.done()
+	case len(r.round) == 0:
+		r.waited += finalPause
+		r.client.Sleep(finalPause, r.startRound)
+	default:
+		keys := r.round[:min(len(r.round), finalKeysMax)]
+		r.round = r.round[len(keys):]
+		from := offsets{}
+		for _, key := range keys {
+			from[key] = r.positions[key]
+		}
+		r.client.Call(pollRequest(from), func(op trace.Op) {
+			r.advance(keys, op)
+			r.poll()
+		})
+	}
+}
+
+func (r *finalReader) advance(keys []string, op trace.Op) {
+	r.waited += min(op.Return-op.Call, DefaultTimeout)
+	polled := highestOffsets(op)
+	for _, key := range keys {
+		offset, returned := polled[key]
+		switch {
+		case returned && offset >= r.ends[key]:
+			r.waited = 0
+		case returned && offset >= r.positions[key]:
+			r.waited = 0
+			r.positions[key] = offset + 1
+			r.round = append(r.round, key)
+		default:
+			r.behind = append(r.behind, key)
+		}
+	}
+}
