@@ -44,6 +44,12 @@ func Run(run *trace.Run, o Options) Report {
 		r.Findings = checkEcho(run)
 	case "unique-ids":
 		r.Findings = checkIDs(run)
+	case "lin-kv":
+		r.Findings = checkRegisters(run)
+	case "kafka":
+		r.Findings = checkLog(run)
+	case "txn-rw-register":
+		r.Findings = checkTransactions(run, o.Model)
 	}
 	r.Findings = append(r.Findings, checkRequestTypes(run)...)
 	r.Findings = append(r.Findings, checkAvailability(run, o.Availability)...)

@@ -1,0 +1,209 @@
+package check
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"quorumlab/protocols/maelstrom/internal/trace"
+)
+
+// polledOffsets returns the offsets that a poll returned for a key.
+func (h *logHistory) polledOffsets(poll *trace.Op, key string) (offsets []int64) {
+	for _, r := range h.polls {
+		if r.op == poll && r.key == key {
+			offsets = append(offsets, r.offset)
+		}
+	}
+	return offsets
+}
+
+// citePoll points at a poll's response, with the offsets of a key that are nearest to one of interest, and a closing remark.
+func (h *logHistory) citePoll(poll *trace.Op, key string, near int64, remark string) trace.Citation {
+	offsets := h.polledOffsets(poll, key)
+	if len(offsets) == 0 {
+		return sent(poll.Response, "%s answers %s with no messages%s.", poll.Node, pollName(poll, key), remark)
+	}
+	at := len(offsets) - 1
+	for i := len(offsets) - 1; i >= 0; i-- {
+		if offsets[i] == near {
+			at = i
+			break
+		} else if offsets[i] > near {
+			at = i
+		}
+	}
+	var words []string
+	for i, offset := range offsets {
+		if i >= at-2 && i <= at+1 {
+			words = append(words, strconv.FormatInt(offset, 10))
+		} else if i == at-3 || i == at+2 {
+			words = append(words, "…")
+		}
+	}
+	noun := "offsets"
+	if len(offsets) == 1 {
+		noun = "offset"
+	}
+	return sent(poll.Response, "%s answers %s with %s %s%s.", poll.Node, pollName(poll, key), noun, strings.Join(words, ", "), remark)
+}
+
+func (h *logHistory) explainBackwardPoll(previous, next logRecord) trace.Finding {
+	f := trace.Finding{Kind: "poll goes back"}
+	f.Text = fmt.Sprintf("%s returned offset %d of key %s to %s, which had already polled offset %d",
+		next.op.Node, next.offset, show(next.key), next.op.Client, previous.offset)
+	var why explanation
+	switch asked, ok := offsetOf(next.op.In, next.key); {
+	case previous.op == next.op:
+		why = because("The messages of one response are out of order or repeated. Their offsets must increase.")
+	case ok && next.offset < asked:
+		why = because(fmt.Sprintf("The poll asked for offset %d and later, but its response starts at %d.", asked, next.offset))
+	}
+	return why.explain(h.run, f, h.citePoll(next.op, next.key, next.offset, ""), h.citePoll(previous.op, next.key, previous.offset, ""))
+}
+
+func (h *logHistory) explainSkip(previous, skipped, next logRecord) trace.Finding {
+	f := trace.Finding{Kind: "poll skips a message"}
+	f.Text = fmt.Sprintf("%s's polls of key %s on %s went from offset %d to %d, and skipped message %s at offset %d",
+		next.op.Client, show(next.key), next.op.Node, previous.offset, next.offset, shorten(skipped.message), skipped.offset)
+	facts := []trace.Citation{
+		h.citePoll(next.op, next.key, skipped.offset, fmt.Sprintf(", but not %d", skipped.offset)),
+		h.citePoll(previous.op, next.key, previous.offset, ""),
+		skipped.cite(),
+	}
+	return h.whyNotPolled(skipped, next.op).explain(h.run, f, facts...)
+}
+
+// whyNotPolled says why a poll lacks a message.
+func (h *logHistory) whyNotPolled(missing logRecord, poll *trace.Op) explanation {
+	if send := h.keys[missing.key].sends[missing.message]; send != nil {
+		missing.op = send
+	}
+	var inProgress explanation
+	if !missing.polled() && missing.op.Return >= poll.Call {
+		inProgress = because(fmt.Sprintf("The send that got offset %d was still in progress, but the poll went past it. "+
+			"A poll must stop at an offset that may still be filled.", missing.offset))
+	}
+	stored := h.storedMessage(missing, poll)
+	inProgress.citations = stored.citations
+	return firstExplanation(h.exclusiveStart(missing, poll), stored, h.missedSend(missing, poll).mechanism(h.run), inProgress,
+		h.droppedByCommit(missing, poll))
+}
+
+// exclusiveStart blames polls that start after the requested offset, if no poll of the run ever returned that offset.
+func (h *logHistory) exclusiveStart(missing logRecord, poll *trace.Op) explanation {
+	asked, _ := offsetOf(poll.In, missing.key)
+	included := func(r logRecord) bool {
+		start, _ := offsetOf(r.op.In, r.key)
+		return r.offset == start
+	}
+	if asked != missing.offset || len(h.polls) == 0 || slices.ContainsFunc(h.polls, included) {
+		return explanation{}
+	}
+	return because("No poll of this run returned the very offset that it asked for. A poll must start at that offset, and not after it.")
+}
+
+// storedMessage compares what a send stored in a service with what a poll read there.
+func (h *logHistory) storedMessage(missing logRecord, poll *trace.Op) explanation {
+	reads := storeCalls(h.run, poll, missing.key)
+	for _, update := range slices.Backward(storeCalls(h.run, missing.op, missing.key)) {
+		read, found := lastCall(reads, func(c storeCall) bool { return c.reads() && c.sameKey(update) })
+		if !found || !update.updates() {
+			continue
+		}
+		why := because("", update.cite(), read.cite())
+		stored := update.in["value"]
+		if update.request.Type == "cas" {
+			stored = update.in["to"]
+		}
+		switch {
+		case update.failed():
+			why.hint = fmt.Sprintf("%s rejected the send's update, but %s acknowledged the message.", update.node(), missing.op.Node)
+		case read.response.ID < update.response.ID:
+			why.hint = fmt.Sprintf("The poll looked for offset %d before its send had stored the message, and went on to later offsets. "+
+				"A poll must stop at an offset that may still be filled.", missing.offset)
+		case read.weak() && trace.JSON(read.out["value"]) != trace.JSON(stored):
+			why.hint = weakServiceHint(read)
+		}
+		return why
+	}
+	return explanation{}
+}
+
+// droppedByCommit points at a commit that covers a message which the poll's node used to return.
+func (h *logHistory) droppedByCommit(missing logRecord, poll *trace.Op) explanation {
+	for _, commit := range succeeded(h.run, "commit_offsets") {
+		offset, ok := offsetOf(commit.In, missing.key)
+		if !ok || offset < missing.offset || commit.Return >= poll.Call || commit.Node != poll.Node {
+			continue
+		}
+		returned := func(r logRecord) bool {
+			return r.key == missing.key && r.offset == missing.offset && r.op.Node == poll.Node && r.op.Return <= commit.Call
+		}
+		if slices.ContainsFunc(h.polls, returned) {
+			hint := fmt.Sprintf("%s returned the message before its offset was committed, but not afterwards. "+
+				"A commit must not hide messages from polls.", poll.Node)
+			return because(hint, citeCommit(commit, missing.key))
+		}
+	}
+	return explanation{}
+}
+
+// lostSend finds an acknowledged message that no poll returned, although one returned a later offset.
+func (h *logHistory) lostSend() (trace.Finding, bool) {
+	for _, r := range h.acked {
+		log := h.keys[r.key]
+		if log.polled[r.message] || !log.polledPast(r.offset) {
+			continue
+		}
+		f := trace.Finding{Kind: "lost message"}
+		f.Text = fmt.Sprintf("%s, but no poll returned it, although polls reached offset %d", r.acknowledgement(), log.highest.offset)
+		poll := h.lastPollFor(r)
+		if poll == nil {
+			poll = log.highest.op
+		}
+		lacking := h.citePoll(poll, r.key, r.offset, ", but not message "+shorten(r.message))
+		return h.whyNotPolled(r, poll).explain(h.run, f, r.cite(), lacking), true
+	}
+	return trace.Finding{}, false
+}
+
+// unseenSend finds an acknowledged message that lies beyond all that was polled.
+func (h *logHistory) unseenSend() (trace.Finding, bool) {
+	for _, r := range h.acked {
+		log := h.keys[r.key]
+		if log.polled[r.message] || log.polledPast(r.offset) {
+			continue
+		}
+		f := trace.Finding{Kind: "message never polled", Text: r.acknowledgement() + ", but no poll returned it or any later offset"}
+		poll := h.lastPollFor(r)
+		if poll == nil || !poll.Final {
+			return because("No final poll of that key succeeded.").explain(h.run, f, r.cite()), true
+		}
+		why := h.whyNotPolled(r, poll)
+		if len(h.polledOffsets(poll, r.key)) > 0 {
+			why = because("The final polls were still returning earlier messages when they ended. Return more messages per poll.")
+		}
+		return why.explain(h.run, f, r.cite(), h.citePoll(poll, r.key, r.offset, "")), true
+	}
+	return trace.Finding{}, false
+}
+
+func (l *keyLog) polledPast(offset int64) bool {
+	return l.highest.op != nil && l.highest.offset >= offset
+}
+
+func (r logRecord) acknowledgement() string {
+	return fmt.Sprintf("%s message %s at offset %d of key %s", r.past(), shorten(r.message), r.offset, show(r.key))
+}
+
+// lastPollFor returns the last successful poll that asked for a record's offset or an earlier one, or nil.
+func (h *logHistory) lastPollFor(r logRecord) *trace.Op {
+	for _, poll := range slices.Backward(succeeded(h.run, "poll")) {
+		if asked, ok := offsetOf(poll.In, r.key); ok && asked <= r.offset {
+			return poll
+		}
+	}
+	return nil
+}

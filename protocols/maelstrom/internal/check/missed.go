@@ -1,0 +1,132 @@
+package check
+
+import (
+	"fmt"
+	"slices"
+
+	"quorumlab/protocols/internal/recording"
+	"quorumlab/protocols/maelstrom/internal/trace"
+)
+
+func because(hint string, citations ...trace.Citation) explanation {
+	return explanation{hint, citations}
+}
+
+// firstExplanation returns the first explanation that has a hint.
+func firstExplanation(candidates ...explanation) explanation {
+	for _, m := range candidates {
+		if m.hint != "" {
+			return m
+		}
+	}
+	return explanation{}
+}
+
+// explain completes a finding with the citations that state its facts, and with the mechanism.
+func (m explanation) explain(run *trace.Run, f trace.Finding, facts ...trace.Citation) trace.Finding {
+	f.Hint = m.hint
+	f.Evidence = evidence(run, append(facts, m.citations...)...)
+	return f
+}
+
+// A missedWrite is an acknowledged write that a later operation did not see.
+type missedWrite struct {
+	writer, reader *trace.Op
+	key, value     string // as in [carriesPair]
+	noun           string // what was written, such as "the write"
+}
+
+// mechanism says why the reader's node did not know of the write.
+func (w missedWrite) mechanism(run *trace.Run) explanation {
+	write, wrote := servedBy(run, w.writer)
+	read, answered := servedBy(run, w.reader)
+	if !wrote || !answered {
+		return explanation{}
+	}
+	return firstExplanation(weakService(run, w.reader, w.key), w.restart(run, write, read), w.replication(run, write, read))
+}
+
+// weakService blames a service that is not linearizable, if the operation's last call went to one.
+func weakService(run *trace.Run, op *trace.Op, key string) explanation {
+	calls := storeCalls(run, op, key)
+	if len(calls) == 0 || !calls[len(calls)-1].weak() {
+		return explanation{}
+	}
+	call := calls[len(calls)-1]
+	return because(weakServiceHint(call), call.cite())
+}
+
+func weakServiceHint(call storeCall) string {
+	flaw := "whose reads may return old values"
+	if call.node() == trace.LWWKV {
+		flaw = "whose replicas accept writes independently and can disagree"
+	}
+	return fmt.Sprintf("%s relies on %s, %s. Only lin-kv always has the latest value.", call.request.From, call.node(), flaw)
+}
+
+// restart blames a restart between the write and the read, if the reader's node then answered from its memory.
+func (w missedWrite) restart(run *trace.Run, write, read exchange) explanation {
+	if !read.servedAlone(run) {
+		return explanation{}
+	}
+	for i := read.request.Landed; i > write.request.Landed; i-- {
+		step := run.Steps[i]
+		if step.Kind != recording.Inject || step.Fault.Verb != "restart" || step.Host != read.node() {
+			continue
+		}
+		hint := fmt.Sprintf("%s was restarted after %s, and then responded from its own memory, which a restart erases.", step.Host, w.noun)
+		for _, m := range run.Messages[:read.request.ID] {
+			if m.Type == "init" && m.To == step.Host && m.Fate == trace.Delivered && m.Landed >= i {
+				return because(hint, landed(m.ID, "%s starts again with empty memory, after it was killed.", m.To))
+			}
+		}
+		return because(hint)
+	}
+	return explanation{}
+}
+
+// replication follows the copies of the write, if the reader's node is another one and answered from its memory.
+func (w missedWrite) replication(run *trace.Run, write, read exchange) explanation {
+	from, to := write.node(), read.node()
+	if from == to || !read.servedAlone(run) {
+		return explanation{}
+	}
+	alone := fmt.Sprintf("%s responded from its own state, without waiting for another node or a service.", to)
+	asked := landed(read.request.ID, "%s receives the %s, and responds without waiting for any other node.", to, read.request.Type)
+	if !nodesCommunicate(run) {
+		return because("No node ever sent a message to another node or to a service, so each knows only its own clients' requests.", asked)
+	}
+	copies := messagesCarrying(run, to, write.request, read.response, w.key, w.value)
+	arrived := func(m *trace.Message) bool { return m.Fate == trace.Delivered && m.Landed <= read.response.Sent }
+	if i := slices.IndexFunc(copies, arrived); i >= 0 {
+		m := copies[i]
+		got := landed(m.ID, "%s receives %s from %s in %s.", to, w.noun, m.From, messageName(m))
+		return because(fmt.Sprintf("%s had received %s, but its response does not reflect it.", to, w.noun), got)
+	}
+	if len(copies) == 0 {
+		return because(alone, asked)
+	}
+	m := copies[len(copies)-1]
+	switch m.Fate {
+	case trace.Partitioned:
+		lost := landed(m.ID, "A partition drops %s from %s to %s, which carries %s.", messageName(m), m.From, to, w.noun)
+		return because(fmt.Sprintf("A partition dropped the copy of %s, and no other reached %s in time. %s", w.noun, to, alone), lost, asked)
+	case trace.NodeDown:
+		lost := landed(m.ID, "%s is down, and misses %s from %s, which carries %s.", to, messageName(m), m.From, w.noun)
+		return because(fmt.Sprintf("%s was down when the copy of %s arrived. %s", to, w.noun, alone), lost, asked)
+	}
+	late := landed(m.ID, "Only now does %s reach %s, in %s from %s.", w.noun, to, messageName(m), m.From)
+	left := sent(m.ID, "%s sends %s to %s in %s.", m.From, w.noun, to, messageName(m))
+	return because(fmt.Sprintf("The copy of %s was still in flight. %s", w.noun, alone), left, late, asked)
+}
+
+// nodesCommunicate reports whether any node sent a message to another node or to a service.
+func nodesCommunicate(run *trace.Run) bool {
+	for i := range run.Messages {
+		m := &run.Messages[i]
+		if slices.Contains(run.Nodes, m.From) && m.To != m.From && !slices.Contains(run.Clients, m.To) {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,189 @@
+package check
+
+import (
+	"fmt"
+	"slices"
+
+	"quorumlab/protocols/history"
+	"quorumlab/protocols/maelstrom/internal/trace"
+)
+
+// A registerViolation is the earliest response that no order of a key's operations explains.
+type registerViolation struct {
+	culprit *registerOp
+	earlier []*registerOp // the key's other operations that began before that response, in order of their calls
+	needed  []*registerOp // those of them whose responses are needed for the contradiction
+}
+
+func explainRegister(run *trace.Run, ops []*registerOp, found history.Finding, severity trace.Severity, kind string) trace.Finding {
+	v := registerViolation{culprit: ops[found.Answer]}
+	least := found.Least(registerModel())
+	for _, i := range found.Places {
+		if i == found.Answer {
+			continue
+		}
+		v.earlier = append(v.earlier, ops[i])
+		answered := ops[i].Outcome != trace.Info && ops[i].Return <= v.culprit.Return
+		if slices.Contains(least, i) || least == nil && answered {
+			v.needed = append(v.needed, ops[i])
+		}
+	}
+	text, shown, why := v.story(run)
+	facts := []trace.Citation{v.culprit.cite()}
+	for _, o := range shown {
+		facts = append(facts, o.cite())
+	}
+	return why.explain(run, trace.Finding{Severity: severity, Kind: kind, Text: text}, facts...)
+}
+
+// story returns the violation in words, the operations that show it besides the culprit, and its mechanism.
+func (v *registerViolation) story(run *trace.Run) (string, []*registerOp, explanation) {
+	c := v.culprit
+	opening := fmt.Sprintf("%s %s", c.Node, c.past())
+	source := lastRegisterOp(v.earlier, func(o *registerOp) bool { return o.sets != registerUnset && c.allows(o.sets) })
+	twin := lastRegisterOp(v.needed, func(o *registerOp) bool { return o.swaps() && c.swaps() && o.seen == c.seen })
+	rival := v.rival()
+	if source == nil && !c.allows(registerUnset) {
+		return v.unwritten(run, opening, rival)
+	}
+	shown := v.neededSince(source)
+	if twin != nil && (rival == nil || twin.Return >= rival.Return) {
+		text := fmt.Sprintf("%s and %s both accepted a cas of key %s from %s, but only one of them can have found that value",
+			twin.Node, c.Node, c.key, shorten(c.seen))
+		return text, append(shown, twin), v.mechanism(run, twin, shown)
+	}
+	if rival == nil {
+		return opening + ", which fits no order of the operations on that key", shown, v.mechanism(run, nil, shown)
+	}
+	text := fmt.Sprintf("%s, although %s had already %s", opening, rival.Node, rival.past())
+	return text, append(shown, rival), v.mechanism(run, rival, shown)
+}
+
+// rival returns an operation that ended before the culprit began, and left a state that the culprit contradicts. It is the last
+// such write or read that the contradiction needs, or nil.
+func (v *registerViolation) rival() *registerOp {
+	contradicts := func(o *registerOp) bool {
+		state, known := o.leaves()
+		return known && o.Return < v.culprit.Call && !v.culprit.allows(state)
+	}
+	rival := lastRegisterOp(v.needed, contradicts)
+	if rival == nil {
+		return lastRegisterOp(v.earlier, func(o *registerOp) bool { return len(v.needed) == 0 && contradicts(o) })
+	}
+	// A write is easier to follow than a read of its value.
+	state, _ := rival.leaves()
+	write := lastRegisterOp(v.earlier, func(o *registerOp) bool { return o.sets != registerUnset && o.Call <= rival.Return })
+	if write != nil && write.sets == state && contradicts(write) {
+		v.needed = slices.DeleteFunc(v.needed, func(o *registerOp) bool { return o == rival })
+		return write
+	}
+	return rival
+}
+
+// neededSince returns the last operation that wrote what the culprit saw, and the last few needed ones that did not precede it.
+func (v *registerViolation) neededSince(source *registerOp) []*registerOp {
+	const most = 3
+	shown := slices.DeleteFunc(slices.Clone(v.needed), func(o *registerOp) bool {
+		return source != nil && (o == source || o.Return < source.Call)
+	})
+	shown = shown[max(0, len(shown)-most):]
+	if source != nil {
+		shown = append(shown, source)
+	}
+	return shown
+}
+
+// unwritten tells the story of a value that no operation can have written.
+func (v *registerViolation) unwritten(run *trace.Run, opening string, rival *registerOp) (string, []*registerOp, explanation) {
+	c := v.culprit
+	text := fmt.Sprintf("%s, but no operation had set that key to %s", opening, shorten(c.seen))
+	var shown []*registerOp
+	if rival != nil {
+		shown = append(shown, rival)
+	}
+	for i := len(run.Ops) - 1; i >= 0 && !c.swaps(); i-- {
+		op := &run.Ops[i]
+		wanted := trace.JSON(op.In["value"]) == c.seen || trace.JSON(op.In["to"]) == c.seen
+		if op.Outcome == trace.Fail && op.Call <= c.Return && wanted && trace.JSON(op.In["key"]) == c.key {
+			hint := fmt.Sprintf("Only a failed %s had that value. A definite error must mean that nothing changed.", op.Type())
+			return text, shown, because(hint, sent(op.Response, "%s rejects a %s that would set key %s to %s, with error %s.",
+				op.Node, op.Type(), c.key, shorten(c.seen), show(op.Out["code"])))
+		}
+	}
+	if c.swaps() {
+		hint := `A cas must fail with error 22 if the key's value differs from "from", and with error 20 if the key does not exist.`
+		calls := storeCalls(run, c.Op, c.key)
+		why := because(hint)
+		for _, call := range calls[max(0, len(calls)-2):] {
+			why.citations = append(why.citations, call.cite())
+		}
+		return text, shown, why
+	}
+	return text, shown, explanation{}
+}
+
+// mechanism looks for the reason why the culprit missed the rival, which may be nil.
+func (v *registerViolation) mechanism(run *trace.Run, rival *registerOp, shown []*registerOp) explanation {
+	c := v.culprit
+	candidates := []explanation{weakService(run, c.Op, c.key)}
+	split := splitCas(run, c)
+	for _, o := range append([]*registerOp{rival}, shown...) {
+		if other := splitCas(run, o); other.hint != "" && (split.hint == "" || o == rival) {
+			split = because(other.hint, append(split.citations, other.citations...)...)
+		}
+	}
+	candidates = append(candidates, split)
+	if rival != nil {
+		state, _ := rival.leaves()
+		missed := missedWrite{rival.Op, c.Op, c.key, state, "the value " + shorten(state)}
+		candidates = append(candidates, v.overwritten(run, rival), missed.mechanism(run))
+	}
+	return firstExplanation(candidates...)
+}
+
+// splitCas blames a cas that its node carried out as a read and a write of a service.
+func splitCas(run *trace.Run, o *registerOp) explanation {
+	if o == nil || !o.swaps() {
+		return explanation{}
+	}
+	calls := storeCalls(run, o.Op, o.key)
+	write, wrote := lastCall(calls, func(c storeCall) bool { return c.request.Type == "write" && trace.JSON(c.in["value"]) == o.sets })
+	if !wrote {
+		return explanation{}
+	}
+	read, compared := lastCall(calls, func(c storeCall) bool {
+		return c.reads() && c.sameKey(write) && c.response.ID < write.request.ID && trace.JSON(c.out["value"]) == o.seen
+	})
+	if !compared {
+		return explanation{}
+	}
+	hint := fmt.Sprintf("%s carries out a cas as a read and then a write, so another update can come between them. "+
+		"%s has a cas of its own, which does both at once.", write.request.From, write.node())
+	return because(hint, read.cite(), write.cite())
+}
+
+// overwritten blames a copy of the old value that reached the rival's own node after the rival.
+func (v *registerViolation) overwritten(run *trace.Run, rival *registerOp) explanation {
+	c := v.culprit
+	first, ok := servedBy(run, rival.Op)
+	second, answered := servedBy(run, c.Op)
+	if !ok || !answered || first.node() != second.node() || !second.servedAlone(run) || c.differs || c.seen == registerUnset {
+		return explanation{}
+	}
+	for _, m := range slices.Backward(messagesCarrying(run, second.node(), run.Message(1), second.response, c.key, c.seen)) {
+		if m.Fate == trace.Delivered && m.Landed > first.response.Sent && m.Landed <= second.response.Sent {
+			hint := fmt.Sprintf("%s had the newer value, but returned to the older one after a late message from %s.", m.To, m.From)
+			return because(hint, landed(m.ID, "%s receives the older value %s in %s from %s.", m.To, shorten(c.seen), messageName(m), m.From))
+		}
+	}
+	return explanation{}
+}
+
+func lastRegisterOp(ops []*registerOp, wanted func(*registerOp) bool) *registerOp {
+	for _, o := range slices.Backward(ops) {
+		if wanted(o) {
+			return o
+		}
+	}
+	return nil
+}
