@@ -44,6 +44,12 @@ func Run(run *trace.Run, o Options) Report {
 		r.Findings = checkEcho(run)
 	case "unique-ids":
 		r.Findings = checkIDs(run)
+	case "broadcast":
+		r = checkSet(run, setTerms{write: "broadcast", value: "message", read: "messages"})
+	case "g-set":
+		r = checkSet(run, setTerms{write: "add", value: "element", read: "value"})
+	case "g-counter", "pn-counter":
+		r.Findings = checkCounter(run)
 	case "lin-kv":
 		r.Findings = checkRegisters(run)
 	case "kafka":

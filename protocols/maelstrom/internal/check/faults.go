@@ -2,6 +2,7 @@ package check
 
 import (
 	"fmt"
+	"iter"
 	"slices"
 	"strings"
 	"time"
@@ -63,3 +64,38 @@ func whyLost(run *trace.Run, m *trace.Message) string {
 
 // wasLost reports whether a fault dropped a message.
 func wasLost(m *trace.Message) bool { return m.Fate == trace.Partitioned || m.Fate == trace.NodeDown }
+
+// recoveryFrom returns the step that ended the fault which dropped a message, or never, and a clause that describes it.
+func recoveryFrom(run *trace.Run, m *trace.Message) (step int, clause string) {
+	step, clause = findFault(run, "heal", "", m.Landed, len(run.Steps)), "the heal"
+	if m.Fate == trace.NodeDown {
+		step, clause = findFault(run, "restart", m.To, m.Landed, len(run.Steps)), "its restart"
+	}
+	if step != never {
+		clause += " at " + stepTime(run, step)
+	}
+	return step, clause
+}
+
+// citeRestart cites the init that a node receives after it was killed in a step.
+func citeRestart(run *trace.Run, node string, kill int) trace.Citation {
+	for _, m := range sentFrom(run, kill) {
+		if m.Type == "init" && m.To == node && m.Fate == trace.Delivered {
+			return landed(m.ID, "%s was killed at %s, and starts again with empty memory.", node, stepTime(run, kill))
+		}
+	}
+	return trace.Citation{}
+}
+
+// internalMessages yields the messages among nodes and services that were sent in a step or later.
+func internalMessages(run *trace.Run, step int) iter.Seq[*trace.Message] {
+	isClient := func(host string) bool { return strings.HasPrefix(host, "c") }
+	return func(yield func(*trace.Message) bool) {
+		later := sentFrom(run, step)
+		for i := range later {
+			if m := &later[i]; !isClient(m.From) && !isClient(m.To) && !yield(m) {
+				return
+			}
+		}
+	}
+}

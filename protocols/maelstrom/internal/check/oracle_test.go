@@ -44,15 +44,23 @@ func recordedVerdicts(t *testing.T) (all []recordedVerdict) {
 	return all
 }
 
-func TestVerdictsAgreeWithMaelstrom(t *testing.T) {
+func TestVerdictsAgreeWithMaelstromExceptSevenStricterBroadcasts(t *testing.T) {
+	stricter := 0
 	for _, v := range recordedVerdicts(t) {
-		if v.Workload != "unique-ids" {
+		if v.Workload != "unique-ids" && v.Workload != "broadcast" && v.Workload != "g-counter" {
 			continue
 		}
+		wantFailure := v.Valid != true
+		if v.Workload == "broadcast" && v.Valid == true && v.Stricter != "" {
+			wantFailure = true
+			stricter++
+		}
 		findings := Run(v.run(), Options{Model: v.Model}).Findings
-		failed := len(findings) > 0 && findings[0].Severity == trace.Failure
-		if failed == (v.Valid == true) {
+		if failed := len(findings) > 0 && findings[0].Severity == trace.Failure; failed != wantFailure {
 			t.Errorf("%s: Maelstrom's verdict is %v, but the findings are %+v", v.Name, v.Valid, findings)
 		}
+	}
+	if stricter != 7 {
+		t.Errorf("%d verdicts are stricter than Maelstrom's, want 7", stricter)
 	}
 }

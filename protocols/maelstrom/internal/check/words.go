@@ -59,3 +59,11 @@ func showError(body trace.Object) string {
 	}
 	return "error " + show(body["code"])
 }
+
+// showType returns `a "gossip" message`.
+func showType(m *trace.Message) string {
+	if m.Type == "" {
+		return "a message"
+	}
+	return "a " + show(m.Type) + " message"
+}

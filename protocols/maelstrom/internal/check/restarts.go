@@ -1,0 +1,58 @@
+package check
+
+import (
+	"fmt"
+
+	"quorumlab/protocols/maelstrom/internal/trace"
+)
+
+// forgottenInKill finds that the read lacks exactly what killed nodes had acknowledged, or exactly what preceded its own node's kill.
+func (c *wrongCounter) forgottenInKill() explanation {
+	var all, own []*trace.Op
+	ownKill := c.lastKill(c.read.Node)
+	for _, node := range c.run.Nodes {
+		all = append(all, effective(c.arrivedBy(node, c.lastKill(node)))...)
+		own = append(own, effective(c.arrivedBy(node, ownKill))...)
+	}
+	const advice = "A restarted node must recover its count, from storage or from other nodes."
+	if c.lacksExactly(own) {
+		return explanation{
+			fmt.Sprintf("The read lacks exactly the additions from before %s was killed. %s", c.read.Node, advice),
+			[]trace.Citation{citeAdd(own[0]), citeRestart(c.run, c.read.Node, ownKill)},
+		}
+	}
+	if c.lacksExactly(all) {
+		return explanation{
+			"The read lacks exactly the additions that nodes acknowledged before they were killed. " + advice,
+			[]trace.Citation{citeAdd(all[0]), citeRestart(c.run, all[0].Node, c.lastKill(all[0].Node))},
+		}
+	}
+	return explanation{}
+}
+
+// afterKill finds a node that was killed after it acknowledged an addition. That is only a possible cause.
+func (c *wrongCounter) afterKill() explanation {
+	for _, node := range append([]string{c.read.Node}, c.run.Nodes...) {
+		kill := c.lastKill(node)
+		if adds := effective(c.arrivedBy(node, kill)); len(adds) > 0 {
+			return explanation{
+				fmt.Sprintf("%s was killed after it had acknowledged %s. Check that its count survives a restart, "+
+					"and that its later additions build on that count.", node, showCount(len(adds), "addition")),
+				[]trace.Citation{citeAdd(adds[len(adds)-1]), citeRestart(c.run, node, kill)},
+			}
+		}
+	}
+	return explanation{}
+}
+
+// lastKill returns the step in which a node was last killed, or never.
+func (c *wrongCounter) lastKill(node string) int {
+	last := never
+	for {
+		next := findFault(c.run, "crash", node, last+1, len(c.run.Steps))
+		if next == never {
+			return last
+		}
+		last = next
+	}
+}

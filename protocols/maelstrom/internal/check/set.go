@@ -1,0 +1,174 @@
+package check
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"quorumlab/protocols/maelstrom/internal/trace"
+)
+
+// setTerms are the names in which broadcast and g-set differ.
+type setTerms struct {
+	write string // the type of the request that writes
+	value string // its field
+	read  string // the field of a read's response
+}
+
+// An element is what the reads of a run show about one written value.
+type element struct {
+	write *trace.Op
+	text  string // the value's JSON
+
+	known     time.Duration // when it was acknowledged or first read, whichever is earlier, or trace.Never
+	firstRead *trace.Op     // the read that returned it first, or nil
+
+	// The last reads to begin that have and lack it, as indexes of set.reads, or never. Only reads that returned after the write's
+	// call count.
+	lastPresent, lastAbsent int
+
+	lacking []*trace.Op // the final reads that lack it, and began after it was known
+}
+
+// A set is a history of broadcast or g-set.
+type set struct {
+	setTerms
+	run      *trace.Run
+	reads    []*trace.Op // those that succeeded, in order of their calls
+	elements []*element  // in order of their calls
+	byText   map[string]*element
+
+	// The first read of a value that no client had written, and the value. The read is nil if there is none.
+	unwrittenRead  *trace.Op
+	unwrittenValue any
+}
+
+// checkSet requires that every final read has every acknowledged value, and that Jepsen's set-full checker finds no lost value.
+func checkSet(run *trace.Run, terms setTerms) Report {
+	s := newSet(run, terms)
+	if !slices.ContainsFunc(s.reads, func(op *trace.Op) bool { return op.Final }) {
+		return Report{Findings: append(s.unwritten(), noFinalRead())}
+	}
+	r := Report{Latency: s.latency()}
+	if lost := s.lost(); len(lost) > 0 {
+		r.Findings = append(r.Findings, s.lostValue(lost))
+	} else if r.Latency == nil {
+		r.Findings = append(r.Findings, nothingChecked("no value was written", runLonger))
+	}
+	r.Findings = append(r.Findings, s.unwritten()...)
+	return r
+}
+
+func noFinalRead() trace.Finding {
+	return nothingChecked("no final read succeeded", "Only the final reads show whether the nodes converged.")
+}
+
+func newSet(run *trace.Run, terms setTerms) *set {
+	s := &set{setTerms: terms, run: run, reads: succeeded(run, "read"), byText: map[string]*element{}}
+	for _, op := range opsWhere(run, func(op *trace.Op) bool { return op.Type() == terms.write }) {
+		e := &element{write: op, text: trace.JSON(op.In[terms.value]), known: trace.Never, lastPresent: never, lastAbsent: never}
+		if op.Outcome == trace.OK {
+			e.known = op.Return
+		}
+		s.elements = append(s.elements, e)
+		s.byText[e.text] = e
+	}
+	for i := range s.reads {
+		s.observe(i)
+	}
+	return s
+}
+
+// values returns what a successful read returned.
+func (s *set) values(read *trace.Op) []any {
+	values, _ := read.Out[s.read].([]any)
+	return values
+}
+
+// has reports whether a read returned a value.
+func (s *set) has(read *trace.Op, text string) bool {
+	return slices.ContainsFunc(s.values(read), func(value any) bool { return trace.JSON(value) == text })
+}
+
+// observe applies the read with an index to all elements. It must follow the reads that began earlier.
+func (s *set) observe(i int) {
+	read := s.reads[i]
+	for _, value := range s.values(read) {
+		e := s.byText[trace.JSON(value)]
+		requested := e != nil && e.write.Call <= read.Return
+		if written := requested && e.write.Outcome != trace.Fail; !written && s.unwrittenRead == nil {
+			s.unwrittenRead, s.unwrittenValue = read, value
+		}
+		if !requested {
+			continue
+		}
+		e.lastPresent = i
+		e.known = min(e.known, read.Return)
+		if e.firstRead == nil || read.Return < e.firstRead.Return {
+			e.firstRead = read
+		}
+	}
+	for _, e := range s.elements {
+		if e.write.Call > read.Return {
+			break
+		}
+		if e.lastPresent == i {
+			continue
+		}
+		e.lastAbsent = i
+		if read.Final && e.known < read.Call {
+			e.lacking = append(e.lacking, read)
+		}
+	}
+}
+
+// lost returns the acknowledged values that any final read lacks, and the other known values that the last read lacks.
+func (s *set) lost() []*element {
+	var lost []*element
+	for _, e := range s.elements {
+		lastLacks := e.lastAbsent > e.lastPresent && slices.Contains(e.lacking, s.reads[e.lastAbsent])
+		if lastLacks || e.write.Outcome == trace.OK && len(e.lacking) > 0 {
+			lost = append(lost, e)
+		}
+	}
+	return lost
+}
+
+// latency returns the stable latencies, or nil if no value is stable. A value is stable if the last read has it, and its latency
+// is the time from when it was known until the last read without it began, in whole milliseconds.
+func (s *set) latency() *Latency {
+	var latencies []time.Duration
+	for _, e := range s.elements {
+		if e.lastPresent <= e.lastAbsent {
+			continue
+		}
+		var stable time.Duration
+		if e.lastAbsent != never {
+			stable = s.reads[e.lastAbsent].Call + 1
+		}
+		latencies = append(latencies, max(0, stable-e.known).Truncate(time.Millisecond))
+	}
+	if len(latencies) == 0 {
+		return nil
+	}
+	slices.Sort(latencies)
+	return &Latency{Median: latencies[len(latencies)/2], Max: latencies[len(latencies)-1]}
+}
+
+// unwritten warns of a value that was read although no write of it can have taken effect.
+func (s *set) unwritten() []trace.Finding {
+	read, value := s.unwrittenRead, show(s.unwrittenValue)
+	if read == nil {
+		return nil
+	}
+	f := trace.Finding{Severity: trace.Warning, Kind: "unwritten value"}
+	f.Text = fmt.Sprintf("%s's read returned %s, which no client had written", read.Node, value)
+	why := explanation{citations: []trace.Citation{sent(read.Response, "%s's response to a read includes %s.", read.Node, value)}}
+	if e := s.byText[trace.JSON(s.unwrittenValue)]; e != nil && e.write.Call <= read.Return {
+		f.Text = fmt.Sprintf("%s's read returned %s, although its %s failed", read.Node, value, s.write)
+		why.hint = "A definite error tells the client that its request had no effect. If it may have had one, return error 0 or 13."
+		why.citations = append(why.citations,
+			sent(e.write.Response, "%s rejects %s with %s.", e.write.Node, value, showError(e.write.Out)))
+	}
+	return []trace.Finding{explained(s.run, f, why)}
+}

@@ -1,0 +1,111 @@
+package check
+
+import (
+	"slices"
+
+	"quorumlab/protocols/maelstrom/internal/trace"
+)
+
+// A spread is how one lost value travelled from the node that a client gave it to.
+type spread struct {
+	*set
+	*element
+	carriers carriers
+	number   int64
+
+	request *trace.Message            // the client's, which was delivered
+	first   map[string]*trace.Message // for each host that received the value, the earliest message that brought it
+
+	// copies has the messages with the value, in order of sending, but not those to a host that had it and does not lack it in
+	// the end.
+	copies []*trace.Message
+	// clipped says that a message which could have been among the copies was cut short.
+	clipped bool
+}
+
+// follow traces a value through the messages. It returns nil if that is impossible, as in a history without messages.
+func (s *set) follow(e *element, c carriers) *spread {
+	number, isInt := trace.Int(e.write.In[s.value])
+	if !isInt || e.write.Request == 0 || s.run.Message(e.write.Request).Fate != trace.Delivered {
+		return nil
+	}
+	p := &spread{set: s, element: e, carriers: c, number: number, request: s.run.Message(e.write.Request)}
+	p.first = map[string]*trace.Message{p.request.To: p.request}
+	lacks := map[string]bool{}
+	for _, read := range e.lacking {
+		lacks[read.Node] = true
+	}
+	for m := range internalMessages(s.run, p.request.Landed) {
+		redundant := p.had(m.To, m.Sent) && !lacks[m.To]
+		if redundant || !p.had(m.From, m.Sent) {
+			continue
+		}
+		if !c.carries(m, number) {
+			p.clipped = p.clipped || m.Clipped && c.usesType(m.Type)
+			continue
+		}
+		p.copies = append(p.copies, m)
+		if m.Fate == trace.Delivered && !p.had(m.To, m.Landed) {
+			p.first[m.To] = m
+		}
+	}
+	return p
+}
+
+// had reports whether a host had received the value by a step.
+func (p *spread) had(host string, step int) bool {
+	return p.first[host] != nil && p.first[host].Landed <= step
+}
+
+// complete reports whether the copies account for every final read that has the value. If not, the nodes also send values in a form
+// that hides them, such as ranges, and a missing copy proves nothing.
+func (p *spread) complete() bool {
+	return !p.clipped && !slices.ContainsFunc(p.reads, func(read *trace.Op) bool {
+		return read.Final && p.first[read.Node] == nil && p.has(read, p.text)
+	})
+}
+
+// copiesTo returns the copies that were sent to a host.
+func (p *spread) copiesTo(host string) []*trace.Message {
+	return slices.DeleteFunc(slices.Clone(p.copies), func(m *trace.Message) bool { return m.To != host })
+}
+
+// lastReceipt returns the last message that brought the value to a node before it responded to a read, or nil.
+func (p *spread) lastReceipt(read *trace.Op) *trace.Message {
+	var last *trace.Message
+	for _, m := range append(p.copiesTo(read.Node), p.request) {
+		inTime := m.To == read.Node && m.Fate == trace.Delivered && m.Landed < p.run.Message(read.Response).Sent
+		if inTime && (last == nil || m.Landed > last.Landed) {
+			last = m
+		}
+	}
+	return last
+}
+
+// lastSighting returns the last read that returned the value at the node of a final read, and the next read there. Both are nil
+// if the node never returned it.
+func (p *spread) lastSighting(final *trace.Op) (with, without *trace.Op) {
+	without = final
+	for _, read := range slices.Backward(p.reads) {
+		if read.Node != final.Node || read.Return >= without.Call {
+			continue
+		}
+		if p.has(read, p.text) {
+			return read, without
+		}
+		without = read
+	}
+	return nil, nil
+}
+
+// neighbors returns a node's neighbors in the topology that it was sent, if any.
+func neighbors(run *trace.Run, node string) []any {
+	for i := range run.Messages {
+		if m := &run.Messages[i]; m.Type == "topology" && m.To == node {
+			topology, _ := trace.Decode(m.Body)["topology"].(trace.Object)
+			list, _ := topology[node].([]any)
+			return list
+		}
+	}
+	return nil
+}
