@@ -47,9 +47,6 @@ func recordedVerdicts(t *testing.T) (all []recordedVerdict) {
 func TestVerdictsAgreeWithMaelstromExceptSevenStricterBroadcasts(t *testing.T) {
 	stricter := 0
 	for _, v := range recordedVerdicts(t) {
-		if v.Workload != "unique-ids" && v.Workload != "broadcast" && v.Workload != "g-counter" {
-			continue
-		}
 		wantFailure := v.Valid != true
 		if v.Workload == "broadcast" && v.Valid == true && v.Stricter != "" {
 			wantFailure = true
