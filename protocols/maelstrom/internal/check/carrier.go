@@ -21,11 +21,11 @@ func messageName(m *trace.Message) string {
 const carrierSearchMax = 8 << 20
 
 // messagesCarrying returns the messages to a host that hold a key with a value, and that were sent after a request arrived and before
-// a response was sent. Those of clients are left out.
-func messagesCarrying(run *trace.Run, to string, request, response *trace.Message, key, value string) []*trace.Message {
+// the message with an ID. Those of clients are left out.
+func messagesCarrying(run *trace.Run, to string, request *trace.Message, before int, key, value string) []*trace.Message {
 	var found []*trace.Message
 	decoded := 0
-	for id := request.ID + 1; id < response.ID && decoded < carrierSearchMax; id++ {
+	for id := request.ID + 1; id < before && decoded < carrierSearchMax; id++ {
 		m := run.Message(id)
 		if m.To != to || m.Sent < request.Landed || slices.Contains(run.Clients, m.From) {
 			continue

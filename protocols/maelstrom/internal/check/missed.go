@@ -96,7 +96,7 @@ func (w missedWrite) replication(run *trace.Run, write, read exchange) explanati
 	if !nodesCommunicate(run) {
 		return because("No node ever sent a message to another node or to a service, so each knows only its own clients' requests.", asked)
 	}
-	copies := messagesCarrying(run, to, write.request, read.response, w.key, w.value)
+	copies := messagesCarrying(run, to, write.request, read.response.ID, w.key, w.value)
 	arrived := func(m *trace.Message) bool { return m.Fate == trace.Delivered && m.Landed <= read.response.Sent }
 	if i := slices.IndexFunc(copies, arrived); i >= 0 {
 		m := copies[i]

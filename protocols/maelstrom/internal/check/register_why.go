@@ -170,7 +170,7 @@ func (v *registerViolation) overwritten(run *trace.Run, rival *registerOp) expla
 	if !ok || !answered || first.node() != second.node() || !second.servedAlone(run) || c.differs || c.seen == registerUnset {
 		return explanation{}
 	}
-	for _, m := range slices.Backward(messagesCarrying(run, second.node(), run.Message(1), second.response, c.key, c.seen)) {
+	for _, m := range slices.Backward(messagesCarrying(run, second.node(), run.Message(1), second.response.ID, c.key, c.seen)) {
 		if m.Fate == trace.Delivered && m.Landed > first.response.Sent && m.Landed <= second.response.Sent {
 			hint := fmt.Sprintf("%s had the newer value, but returned to the older one after a late message from %s.", m.To, m.From)
 			return because(hint, landed(m.ID, "%s receives the older value %s in %s from %s.", m.To, shorten(c.seen), messageName(m), m.From))

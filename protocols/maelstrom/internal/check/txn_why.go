@@ -79,7 +79,7 @@ func (h *txnHistory) carrier(r txnRead) *trace.Message {
 		hosts = append([]string{reader.Node}, hosts...)
 	}
 	for _, host := range hosts {
-		for _, m := range messagesCarrying(h.run, host, request, response, r.key, r.value) {
+		for _, m := range messagesCarrying(h.run, host, request, response.ID, r.key, r.value) {
 			if m.Fate == trace.Delivered && m.Landed <= response.Sent {
 				return m
 			}
@@ -95,9 +95,8 @@ func (h *txnHistory) citeCarrier(r txnRead, m *trace.Message, remark string) []t
 	if !replaced {
 		return citations
 	}
-	request, response := h.run.Message(h.txns[r.writer].Request), h.run.Message(h.txns[r.reader].Response)
 	next := txnVersion{r.key, final}
-	for _, later := range messagesCarrying(h.run, m.To, request, response, r.key, final) {
+	for _, later := range messagesCarrying(h.run, m.To, h.run.Message(h.txns[r.writer].Request), len(h.run.Messages)+1, r.key, final) {
 		switch {
 		case later == m:
 			return citations
