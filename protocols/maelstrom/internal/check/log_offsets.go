@@ -13,7 +13,7 @@ func (r logRecord) cite() trace.Citation {
 	if !r.polled() {
 		return sent(r.op.Response, "%s acknowledges message %s at offset %d of key %s.", r.op.Node, message, r.offset, key)
 	}
-	return sent(r.op.Response, "%s answers %s with message %s at offset %d.", r.op.Node, pollName(r.op, r.key), message, r.offset)
+	return sent(r.op.Response, "%s, and %s returns message %s at offset %d.", showPoll(r.op, r.key), r.op.Node, message, r.offset)
 }
 
 // past says what the node claimed.
@@ -25,16 +25,16 @@ func (r logRecord) past() string {
 	return fmt.Sprintf("%s %s", r.op.Node, verb)
 }
 
-// pollName names a poll by what it asks of a key, such as: c1's poll of key "3" from offset 5.
-func pollName(poll *trace.Op, key string) string {
-	name := poll.Client + "'s poll"
+// showPoll says what a poll asks of a key, such as: c1 polls key "3" from offset 5.
+func showPoll(poll *trace.Op, key string) string {
+	who := poll.Client
 	if poll.Final {
-		name = poll.Client + "'s final poll"
+		who = "At the end, " + who
 	}
 	if asked, ok := offsetOf(poll.In, key); ok {
-		return fmt.Sprintf("%s of key %s from offset %d", name, show(key), asked)
+		return fmt.Sprintf("%s polls key %s from offset %d", who, show(key), asked)
 	}
-	return fmt.Sprintf("%s, which does not ask for key %s,", name, show(key))
+	return fmt.Sprintf("%s polls without asking for key %s", who, show(key))
 }
 
 func (h *logHistory) explainSharedOffset(first, second logRecord) trace.Finding {

@@ -23,7 +23,7 @@ func (h *logHistory) polledOffsets(poll *trace.Op, key string) (offsets []int64)
 func (h *logHistory) citePoll(poll *trace.Op, key string, near int64, remark string) trace.Citation {
 	offsets := h.polledOffsets(poll, key)
 	if len(offsets) == 0 {
-		return sent(poll.Response, "%s answers %s with no messages%s.", poll.Node, pollName(poll, key), remark)
+		return sent(poll.Response, "%s, and %s returns no messages%s.", showPoll(poll, key), poll.Node, remark)
 	}
 	at := len(offsets) - 1
 	for i := len(offsets) - 1; i >= 0; i-- {
@@ -46,7 +46,7 @@ func (h *logHistory) citePoll(poll *trace.Op, key string, near int64, remark str
 	if len(offsets) == 1 {
 		noun = "offset"
 	}
-	return sent(poll.Response, "%s answers %s with %s %s%s.", poll.Node, pollName(poll, key), noun, strings.Join(words, ", "), remark)
+	return sent(poll.Response, "%s, and %s returns %s %s%s.", showPoll(poll, key), poll.Node, noun, strings.Join(words, ", "), remark)
 }
 
 func (h *logHistory) explainBackwardPoll(previous, next logRecord) trace.Finding {
@@ -95,17 +95,18 @@ func (h *logHistory) whyNotPolled(missing logRecord, poll *trace.Op) explanation
 		h.droppedByCommit(missing, poll))
 }
 
-// exclusiveStart blames polls that start after the requested offset, if no poll of the run ever returned that offset.
+// exclusiveStart blames polls that start just after the requested offset, if no poll of the run ever returned that offset.
 func (h *logHistory) exclusiveStart(missing logRecord, poll *trace.Op) explanation {
-	asked, _ := offsetOf(poll.In, missing.key)
-	included := func(r logRecord) bool {
-		start, _ := offsetOf(r.op.In, r.key)
-		return r.offset == start
+	everReturned := func(distance int64) bool {
+		return slices.ContainsFunc(h.polls, func(r logRecord) bool {
+			start, _ := offsetOf(r.op.In, r.key)
+			return r.offset-start == distance
+		})
 	}
-	if asked != missing.offset || len(h.polls) == 0 || slices.ContainsFunc(h.polls, included) {
+	if asked, _ := offsetOf(poll.In, missing.key); asked != missing.offset || everReturned(0) || !everReturned(1) {
 		return explanation{}
 	}
-	return because("No poll of this run returned the very offset that it asked for. A poll must start at that offset, and not after it.")
+	return because("No poll in this run returned the offset that it asked for. A poll must start at that offset, and not after it.")
 }
 
 // storedMessage compares what a send stored in a service with what a poll read there.

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 
-	"quorumlab/protocols/internal/recording"
 	"quorumlab/protocols/maelstrom/internal/trace"
 )
 
@@ -64,25 +63,28 @@ func weakServiceHint(call storeCall) string {
 	return fmt.Sprintf("%s relies on %s, %s. Only lin-kv always has the latest value.", call.request.From, call.node(), flaw)
 }
 
-// restart blames a restart between the write and the read, if the reader's node then answered from its memory.
+// restart blames a restart of the reader's node, if that node had the write before it, and answered from its memory after it.
 func (w missedWrite) restart(run *trace.Run, write, read exchange) explanation {
-	if !read.servedAlone(run) {
+	node, had := read.node(), write.request.Landed
+	if node != write.node() {
+		copies := messagesCarrying(run, node, write.request, read.response.ID, w.key, w.value)
+		i := slices.IndexFunc(copies, func(m *trace.Message) bool { return m.Fate == trace.Delivered })
+		if i < 0 {
+			return explanation{}
+		}
+		had = copies[i].Landed
+	}
+	restart := findFault(run, "restart", node, had, read.request.Landed)
+	if restart == never || !read.servedAlone(run) {
 		return explanation{}
 	}
-	for i := read.request.Landed; i > write.request.Landed; i-- {
-		step := run.Steps[i]
-		if step.Kind != recording.Inject || step.Fault.Verb != "restart" || step.Host != read.node() {
-			continue
-		}
-		hint := fmt.Sprintf("%s was restarted after %s, and then responded from its own memory, which a restart erases.", step.Host, w.noun)
-		for _, m := range run.Messages[:read.request.ID] {
-			if m.Type == "init" && m.To == step.Host && m.Fate == trace.Delivered && m.Landed >= i {
-				return because(hint, landed(m.ID, "%s starts again with empty memory, after it was killed.", m.To))
-			}
-		}
-		return because(hint)
+	why := because(fmt.Sprintf("%s was restarted after it had received %s. It then responded from its memory, which a restart erases.",
+		node, w.noun))
+	later := sentFrom(run, restart)
+	if i := slices.IndexFunc(later, func(m trace.Message) bool { return m.Type == "init" && m.To == node }); i >= 0 {
+		why.citations = append(why.citations, landed(later[i].ID, "%s was killed, and now starts again with empty memory.", node))
 	}
-	return explanation{}
+	return why
 }
 
 // replication follows the copies of the write, if the reader's node is another one and answered from its memory.
@@ -92,7 +94,7 @@ func (w missedWrite) replication(run *trace.Run, write, read exchange) explanati
 		return explanation{}
 	}
 	alone := fmt.Sprintf("%s responded from its own state, without waiting for another node or a service.", to)
-	asked := landed(read.request.ID, "%s receives the %s, and responds without waiting for any other node.", to, read.request.Type)
+	asked := landed(read.request.ID, "%s receives the %s request, and responds without waiting for any other node.", to, read.request.Type)
 	if !nodesCommunicate(run) {
 		return because("No node ever sent a message to another node or to a service, so each knows only its own clients' requests.", asked)
 	}

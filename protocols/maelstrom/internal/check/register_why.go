@@ -41,14 +41,14 @@ func (v *registerViolation) story(run *trace.Run) (string, []*registerOp, explan
 	c := v.culprit
 	opening := fmt.Sprintf("%s %s", c.Node, c.past())
 	source := lastRegisterOp(v.earlier, func(o *registerOp) bool { return o.sets != registerUnset && c.allows(o.sets) })
-	twin := lastRegisterOp(v.needed, func(o *registerOp) bool { return o.swaps() && c.swaps() && o.seen == c.seen })
+	twin := lastRegisterOp(v.needed, func(o *registerOp) bool { return o.swaps() && c.swaps() && o.seen == c.seen && o.sets != o.seen })
 	rival := v.rival()
 	if source == nil && !c.allows(registerUnset) {
 		return v.unwritten(run, opening, rival)
 	}
 	shown := v.neededSince(source)
 	if twin != nil && (rival == nil || twin.Return >= rival.Return) {
-		text := fmt.Sprintf("%s and %s both accepted a cas of key %s from %s, but only one of them can have found that value",
+		text := fmt.Sprintf("%s and %s both accepted a cas of key %s from %s, but in no order can both find that value",
 			twin.Node, c.Node, c.key, shorten(c.seen))
 		return text, append(shown, twin), v.mechanism(run, twin, shown)
 	}
