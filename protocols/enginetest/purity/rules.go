@@ -21,7 +21,7 @@ func notEngines() []string {
 // systemTools are the packages below compose and internal that read or drive a run, and take no part in it.
 func systemTools() []string {
 	return []string{"quorumlab/protocols/compose/edit", "quorumlab/protocols/compose/exercise", "quorumlab/protocols/compose/inspect",
-		"quorumlab/protocols/internal/recording"}
+		"quorumlab/protocols/internal/recording", "quorumlab/protocols/internal/wasi", "quorumlab/protocols/internal/wasi/codecache"}
 }
 
 // forTests are the packages that only tests and their helpers import.

@@ -5,15 +5,15 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"runtime/debug"
-	"slices"
-	"strings"
+
+	"quorumlab/protocols/internal/wasi"
 )
 
 // The guest sees the same paths on every machine, because even their lengths can change a run.
@@ -43,15 +43,10 @@ type Host struct {
 
 // Start compiles the tests in packageDir and starts a host for them. It keeps its files in tempDir.
 func Start(ctx context.Context, packageDir, tempDir string, env []string) (*Host, error) {
-	goCommand := func(extraEnv []string, args ...string) (string, error) {
-		cmd := exec.CommandContext(ctx, "go", args...)
-		cmd.Dir, cmd.Env = packageDir, slices.Concat(env, []string{"CGO_ENABLED=0", "PWD=" + packageDir}, extraEnv)
-		out, err := cmd.CombinedOutput()
-		return strings.TrimSpace(string(out)), err
-	}
-	goMod, err := goCommand(nil, "env", "GOMOD")
+	goCommand := wasi.Go{Dir: packageDir, Env: env}.With("CGO_ENABLED=0")
+	goMod, err := goCommand.Run(ctx, "env", "GOMOD")
 	if err != nil {
-		return nil, fmt.Errorf("exact mode needs the go command and the package's source: %w\n%s", err, goMod)
+		return nil, fmt.Errorf("exact mode needs the go command and the package's source: %w", err)
 	}
 	h := &Host{moduleDir: filepath.Dir(goMod)}
 	relative, err := filepath.Rel(h.moduleDir, packageDir)
@@ -61,13 +56,11 @@ func Start(ctx context.Context, packageDir, tempDir string, env []string) (*Host
 	h.guestDir = filepath.ToSlash(filepath.Join(ModuleDir, relative))
 
 	guest, host := filepath.Join(tempDir, "test.wasm"), filepath.Join(tempDir, "exacthost.exe")
-	common := []string{"-trimpath", "-buildvcs=false", "-race=false", "-cover=false", "-o"}
-	if out, err := goCommand([]string{"GOOS=wasip1", "GOARCH=wasm"},
-		slices.Concat([]string{"test", "-c", "-vet=off", "-tags=" + BuildSetting("-tags")}, common, []string{guest})...); err != nil {
-		return nil, compileError(out, err)
+	if err := goCommand.ForWASI().Compile(ctx, guest, ".", "test", "-c", "-vet=off", "-tags="+BuildSetting("-tags")); err != nil {
+		return nil, compileError(err)
 	}
-	if out, err := goCommand(nil, slices.Concat([]string{"build"}, common, []string{host, hostPackage})...); err != nil {
-		return nil, fmt.Errorf("cannot build the host for exact mode; go mod tidy adds the module that it needs: %w\n%s", err, out)
+	if err := goCommand.Compile(ctx, host, hostPackage, "build"); err != nil {
+		return nil, fmt.Errorf("cannot build the host for exact mode; go mod tidy adds the module that it needs: %w", err)
 	}
 	h.cmd = exec.CommandContext(ctx, host, guest)
 	h.cmd.Env, h.cmd.Stderr = env, &h.stderr
@@ -88,14 +81,12 @@ func BuildSetting(flag string) string {
 	return ""
 }
 
-func compileError(output string, err error) error {
-	for _, pattern := range []string{`(\S+): build constraints exclude all Go files`, `(?m)^# (\S+)`} {
-		if m := regexp.MustCompile(pattern).FindStringSubmatch(output); m != nil {
-			return fmt.Errorf("package %s does not compile for WASI (GOOS=wasip1), which exact mode needs; "+
-				"use the default mode, or keep that package out of this test\n%s", m[1], output)
-		}
+func compileError(err error) error {
+	if failure, ok := errors.AsType[*wasi.Error](err); ok && failure.Package() != "" {
+		return fmt.Errorf("package %s does not compile for WASI (GOOS=wasip1), which exact mode needs; "+
+			"use the default mode, or keep that package out of this test\n%s", failure.Package(), failure.Output)
 	}
-	return fmt.Errorf("cannot compile the test for exact mode: %w\n%s", err, output)
+	return fmt.Errorf("cannot compile the test for exact mode: %w", err)
 }
 
 func (h *Host) start() (err error) {

@@ -25,6 +25,7 @@ import (
 	"github.com/tetratelabs/wazero/imports/wasi_snapshot_preview1"
 	"github.com/tetratelabs/wazero/sys"
 
+	"quorumlab/protocols/internal/wasi/codecache"
 	"quorumlab/protocols/simtest/internal/exact"
 )
 
@@ -54,7 +55,7 @@ func serve(ctx context.Context, path string, requests <-chan exact.Request) erro
 	if err != nil {
 		return err
 	}
-	r := wazero.NewRuntimeWithConfig(ctx, withCache(wazero.NewRuntimeConfig(), code))
+	r := wazero.NewRuntimeWithConfig(ctx, codecache.With(wazero.NewRuntimeConfig(), "simtest", code))
 	if _, err := wasi_snapshot_preview1.Instantiate(ctx, r); err != nil {
 		return err
 	}

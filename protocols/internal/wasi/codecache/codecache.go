@@ -1,4 +1,5 @@
-package main
+// Package codecache keeps the machine code that wazero makes for a WASI module, because compiling one takes seconds.
+package codecache
 
 import (
 	"crypto/sha256"
@@ -14,13 +15,14 @@ import (
 // cachedGuests is how many compiled guests are kept. Each takes tens of megabytes, and every edit makes a new one.
 const cachedGuests = 8
 
-// withCache keeps the guest's machine code in the user's cache folder. If that is not possible, the guest is just compiled again.
-func withCache(config wazero.RuntimeConfig, code []byte) wazero.RuntimeConfig {
+// With keeps the guest's machine code in the named part of the user's cache folder. If that is not possible, the guest is just
+// compiled again.
+func With(config wazero.RuntimeConfig, name string, code []byte) wazero.RuntimeConfig {
 	root, err := os.UserCacheDir()
 	if err != nil {
 		return config
 	}
-	root = filepath.Join(root, "quorumlab", "simtest")
+	root = filepath.Join(root, "quorumlab", name)
 	dir := filepath.Join(root, fmt.Sprintf("%.12x", sha256.Sum256(code)))
 	cache, err := wazero.NewCompilationCacheWithDir(dir)
 	if err != nil || os.Chtimes(dir, time.Time{}, time.Now()) != nil {
