@@ -2,6 +2,7 @@ package recorded
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"quorumlab/protocols/engine"
@@ -99,15 +100,33 @@ func (r *replay) historyCheck(v recording.Verdict) engine.RecordedCheck {
 	return c
 }
 
-func (r *replay) chapters() []engine.Moment {
-	var faults []engine.Moment
+// chapterFaults returns the steps of the last faults before the failure. With citations, those are the last one before each of them.
+func (r *replay) chapterFaults() (steps []int) {
 	for i := 0; i < len(r.Steps) && i != r.verdict.Step; i++ {
-		if s := &r.Steps[i]; s.Fault != nil {
-			title, _ := faultText(s.Fault)
-			faults = append(faults, engine.Moment{Event: int64(r.events[i]), At: s.At, Name: s.Fault.Verb, Text: title})
+		if r.Steps[i].Fault != nil {
+			steps = append(steps, i)
 		}
 	}
-	chapters := append([]engine.Moment{{Event: int64(len(r.hosts)), Text: "Start"}}, faults[max(0, len(faults)-faultChaptersMax):]...)
+	if len(r.Explanation.Citations) > 0 {
+		var latest []int
+		for _, c := range r.Explanation.Citations {
+			if n, _ := slices.BinarySearch(steps, r.CitedStep(c)); n > 0 {
+				latest = append(latest, steps[n-1])
+			}
+		}
+		slices.Sort(latest)
+		steps = slices.Compact(latest)
+	}
+	return steps[max(0, len(steps)-faultChaptersMax):]
+}
+
+func (r *replay) chapters() []engine.Moment {
+	chapters := []engine.Moment{{Event: int64(len(r.hosts)), Text: "Start"}}
+	for _, i := range r.chapterFaults() {
+		s := &r.Steps[i]
+		title, _ := faultText(s.Fault)
+		chapters = append(chapters, engine.Moment{Event: int64(r.events[i]), At: s.At, Name: s.Fault.Verb, Text: title})
+	}
 	if failure := r.moment(r.verdict.Step); failure.Happened() {
 		failure.Text = capital(r.verdict.Title)
 		chapters = append(chapters, failure)
@@ -126,18 +145,36 @@ func capital(title string) string {
 // answer returns the protocol's Answer. Its counters follow the run, and its verdict is on the whole recording.
 func (r *replay) answer(info *engine.Recorded) func(*engine.Answer) {
 	counters, why, title := r.counters(), r.why(), capital(info.Result.Name)
-	if info.Result.Happened() {
+	switch {
+	case r.Explanation.Title != "": // a checker ends the run long after the failure
+	case info.Result.Happened():
 		title += " at " + recording.Seconds(info.Result.At)
-	} else if info.Verdict == engine.Degraded {
+	case info.Verdict == engine.Degraded:
 		title = "This run has no verdict"
 	}
+	detail := r.paragraphs(info.Result.Text)
 	return func(a *engine.Answer) {
 		for _, c := range counters {
 			a.Count(c.name, "%", c.times.upTo(a.Now))
 		}
 		a.Conclude(info.Verdict, [...]string{"Passed", "Not checked", "Failed"}[info.Verdict], "%.", title)
-		a.Detail, a.Why = info.Result.Text, why
+		a.Detail, a.Why = detail, why
 	}
+}
+
+// paragraphs returns the verdict's text. After a checker's sentence come its hint and the size of an excerpt, each on its own line.
+func (r *replay) paragraphs(text string) string {
+	if r.Checker == "" {
+		return text
+	}
+	if text != "" && !strings.HasSuffix(text, ".") {
+		text += "."
+	}
+	text = joined(text, "\n", engine.Plain(r.Explanation.Hint))
+	if r.ExcerptOf > 0 {
+		text += say.Sprintf("\nThis is an excerpt, with %d of the run's %s.", len(r.Messages), say.Count(r.ExcerptOf, "message", "messages"))
+	}
+	return strings.TrimPrefix(text, "\n")
 }
 
 type counter struct {
@@ -159,6 +196,9 @@ func (r *replay) counters() []counter {
 		}
 	}
 	counters := []counter{{"Messages sent", of[recording.Send]}}
+	if r.ExcerptOf > 0 {
+		return []counter{{"Messages in excerpt", of[recording.Send]}}
+	}
 	for _, c := range []counter{
 		{"Messages lost", lost}, {"Operations succeeded", of[recording.OK]}, {"Rejected", of[recording.Reject]},
 		{"Outcome unknown", of[recording.Unknown]},

@@ -51,9 +51,14 @@ func (r *replay) why() (reasons []engine.Reason) {
 	return reasons
 }
 
+// citations pins each reason to the sender and the receiver of its message.
 func (r *replay) citations() (reasons []engine.Reason) {
 	for _, c := range r.Explanation.Citations {
-		reasons = append(reasons, r.reason(r.CitedStep(c), engine.Plain(c.Text)))
+		m := &r.Messages[c.Message-1]
+		pins := []engine.End{engine.At(r.id(m.From)), engine.At(r.id(m.To))}
+		moment := r.moment(r.CitedStep(c))
+		moment.Name = recording.Cite
+		reasons = append(reasons, engine.Reason{Moment: moment, Text: engine.Plain(c.Text), Pins: slices.Compact(pins)})
 	}
 	return reasons
 }

@@ -16,6 +16,19 @@ const RecordingMax = recording.BytesMax
 // IsRecording reports whether a text is meant as a recording. It then has no cluster line, and no other lines of a scenario.
 func IsRecording(text string) bool { return recording.Is(text) }
 
+// RecordedEvidence returns the moment at which a recording opens: the first message that its failure cites, or else the failure itself.
+// It has not happened if the protocol plays no recording, or if no event shows a failure.
+func RecordedEvidence(p *engine.Protocol) (at engine.Moment, cited bool) {
+	if p.Recorded == nil {
+		return engine.Moment{}, false
+	}
+	a := engine.AnswerOf(p, &engine.Snapshot{})
+	if a != nil && len(a.Why) > 0 && a.Why[0].Moment.Name == recording.Cite {
+		return a.Why[0].Moment, true
+	}
+	return p.Recorded.Result, false
+}
+
 // parseRecording returns a script that only lets the recorded time pass.
 func parseRecording(text string, lookup func(string) *engine.Protocol) (*Script, error) {
 	p := lookup(Recordings)

@@ -15,12 +15,9 @@ type HTMLWriter func(w io.Writer, p *engine.Protocol, moment link.Link) error
 // htmlFormat is the value of run's --format that uses [Main.HTML].
 const htmlFormat = "html"
 
-// printHTML prints a file that opens at the start of a scenario, with all its branches, or at a recording's failure.
+// printHTML prints a file that opens at the start of a scenario, with all its branches, or at the evidence of a recording's failure.
 func (m *Main) printHTML(r *scenario.Result) error {
-	var at engine.Moment
-	if recording := r.Script.Cluster.Protocol.Recorded; recording != nil {
-		at = recording.Result
-	}
+	at, _ := scenario.RecordedEvidence(r.Script.Cluster.Protocol)
 	start, err := r.Main().Recording().Replay(sim.EventID(at.Event))
 	if err != nil {
 		return err

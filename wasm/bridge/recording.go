@@ -4,19 +4,22 @@ import (
 	"strconv"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
 	"quorumlab/wasm/internal/schema"
 )
 
 // declareRecording returns what is known of a recording before it plays.
-func declareRecording(r *engine.Recorded) *schema.Recording {
+func declareRecording(p *engine.Protocol) *schema.Recording {
+	r := p.Recorded
 	if r == nil {
 		return nil
 	}
+	at, cited := scenario.RecordedEvidence(p)
 	out := &schema.Recording{Seed: strconv.FormatUint(r.Seed, 10), End: r.End, Verdict: schema.Verdict(r.Verdict.String()),
-		Title: r.Result.Name, Text: r.Result.Text, Detail: r.Detail}
-	if r.Result.Happened() {
-		out.Event, out.T = &r.Result.Event, &r.Result.At
+		Title: r.Result.Name, Text: r.Result.Text, Detail: r.Detail, Cited: cited}
+	if at.Happened() {
+		out.Event, out.T = &at.Event, &at.At
 	}
 	return out
 }

@@ -13,6 +13,9 @@ import (
 //go:embed testdata/double-charge.txt
 var doubleCharge string
 
+//go:embed testdata/wrong-echo.txt
+var wrongEcho string
+
 const (
 	doubleChargeFailure = "<b>n1</b> charged `order 5` twice in 1500ms"
 
@@ -79,6 +82,15 @@ func TestALargeRecordingOpensOnTheSiteButFitsNoLinkOrRoom(t *testing.T) {
 	p.click(inviteButton)
 	p.until("a room is refused", `/too large for a room.*Share the file/.test(document.querySelector('dialog[open]').innerText)`)
 	p.press(kb.Escape)
+
+	p.run(`await lab.figure.reopen(` + text(wrongEcho) + `)`)
+	const numbered = `$('.citations [aria-current]')?.textContent`
+	p.until("a checker's failure opens at its first citation", `lab.figure.shown().t === 1000 && `+numbered+` === '1'`)
+	p.must("the hint is shown, and the idle client is not", `$('.answer').innerText.includes('unchanged') && $$('.st .life').length === 2`)
+	p.click(`$$('.steps li button')[1]`)
+	p.until("the diagram follows a step", `lab.figure.shown().t === 9000000 && `+numbered+` === '2'`)
+	p.click(`button('Show all 3 hosts')`)
+	p.until("every host has a line", `$$('.st .life').length === 3`)
 
 	p.run(`await lab.figure.reopen('cluster mutex')`)
 	p.until("a scenario gets its stage and tools back", `button('Crash') && $('.scene > .cluster').checkVisibility() && !$('.event-list')`)

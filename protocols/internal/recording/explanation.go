@@ -14,6 +14,9 @@ type Citation struct {
 	Text    string // one sentence, not empty
 }
 
+// Cite is the keyword of a citation. It also names the moment of one among a player's reasons.
+const Cite = "cite"
+
 // CitedStep returns the index of the step that a citation points at.
 func (r *Recording) CitedStep(c Citation) int {
 	if c.Landed {
@@ -34,7 +37,7 @@ func (x *Explanation) append(b []byte) []byte {
 		if c.Landed {
 			end = "landed"
 		}
-		b = appendWord(appendID(append(b, "  cite"...), "m", c.Message), end)
+		b = appendWord(appendID(append(b, "  "+Cite...), "m", c.Message), end)
 		b = append(appendText(b, c.Text), '\n')
 	}
 	return b
@@ -45,7 +48,7 @@ func (p *parser) explanationLine() {
 	switch {
 	case !p.failed:
 		p.failf("unexpected %s; it must follow a fail, panic or abort line", keyword)
-	case keyword == "cite":
+	case keyword == Cite:
 		x.Citations = append(x.Citations, p.citation())
 	case keyword == "title" && x.Title == "":
 		x.Title = p.filled("the title")

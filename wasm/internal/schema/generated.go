@@ -2613,6 +2613,9 @@ func (v *Recording) Encode(w *Writer, key string) {
 	if v.T != nil {
 		w.Int(`"t":`, int64((*v.T)))
 	}
+	if v.Cited {
+		w.Bool(`"cited":`, v.Cited)
+	}
 	w.Close('}')
 }
 

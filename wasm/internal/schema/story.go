@@ -68,7 +68,7 @@ type Outcome struct {
 	Verdict Verdict       `json:"verdict,omitempty"` // absent for a limit
 	Label   string        `json:"label"`             // the verdict in a word or two: "Blocked"
 	Title   string        `json:"title"`
-	Text    string        `json:"text"`              // the cause, with settings in backticks
+	Text    string        `json:"text"`              // the cause, with settings in backticks; a line is a paragraph
 	Why     sim.EventID   `json:"why,omitempty"`     // the event that "Show why" goes to
 	Fixable bool          `json:"fixable,omitempty"` // a search for a fix may find one; an older module implies that by a verdict that is not good
 	Steps   []OutcomeStep `json:"steps,omitempty"`

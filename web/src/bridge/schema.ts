@@ -1662,7 +1662,7 @@ export interface Outcome {
   /** the verdict in a word or two: "Blocked" */
   label: string;
   title: string;
-  /** the cause, with settings in backticks */
+  /** the cause, with settings in backticks; a line is a paragraph */
   text: string;
   /** the event that "Show why" goes to */
   why?: number;
@@ -1867,6 +1867,11 @@ export interface Recording {
   /** the event that shows the failure, if one does */
   event?: number;
   t?: number;
+  /**
+   * Cited says that the outcome's steps are messages that the failure cites, and that Event is the first of them. Each step is pinned
+   * to the sender and the receiver of its message.
+   */
+  cited?: boolean;
 }
 
 /** A Recovery would end the faults. It is an incident of the sandbox, or else action lines. */

@@ -53,6 +53,8 @@ export class SpaceTime implements Part {
   readonly #width = new Width(this.#slider, () => this.#view && this.update(this.#view));
   /** The row height, when the page gives the diagram a fixed height. */
   declare line?: number | undefined;
+  /** The nodes that have a row, from the top, when the page chooses them. */
+  declare rows?: readonly string[] | undefined;
   /** The width to draw at while the diagram is hidden, for saving it as a picture. By default a hidden diagram is not drawn. */
   declare closedWidth?: number | undefined;
   /** A layer that names every message. */
@@ -160,9 +162,10 @@ export class SpaceTime implements Part {
     const { run, from, to } = view, clients = view.frame.measured ?? view.frame.invariants?.find((i) => i.ops);
     if (String(clients?.ops ?? []) !== String([...this.#anomalousOps])) this.#anomalousOps = new Set(clients?.ops);
     // Clients go above servers.
-    const servers = members(view), nodes = [...view.frame.nodes.filter((n) => !servers.includes(n)), ...servers].map((n) => n.id);
+    const servers = members(view).map((n) => n.id), others = view.frame.nodes.map((n) => n.id).filter((id) => !servers.includes(id));
+    const nodes = this.rows ?? [...others, ...servers];
     return {
-      ...this.#drawingData(view, nodes, new Set(nodes.slice(0, nodes.length - servers.length)), clients?.event),
+      ...this.#drawingData(view, nodes, new Set(others), clients?.event),
       width: this.#width.px || (this.closedWidth ?? 0),
       line: this.line,
       decl: view.decl,
@@ -203,7 +206,7 @@ export class SpaceTime implements Part {
       nodes: key,
       tracks: run.tracks(nodes, range.from, range.to),
       marks: run.marks(range.from, range.to, quiet, (status) => labelOf(view.decl.statuses, status)).map((m): Mark =>
-        m.event === failure?.event && m.kind !== "status" ? { ...m, kind: "bad", label: failure.title }
+        m.event === failure?.event && !failure.cited && m.kind !== "status" ? { ...m, kind: "bad", label: failure.title }
         : m.event === anomaly && m.kind !== "status" ? { ...m, kind: "bad", label: Words.notLinearizable }
         : m.kind === "bad" ? { ...m, label: view.decl.invariants?.find((i) => i.name === m.label)?.title ?? m.label }
         // On a client's row, the operation bars already show requests and responses.

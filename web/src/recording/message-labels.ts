@@ -10,6 +10,7 @@ import type { Arrow } from "../engine/run-items";
 import type { SpaceTimeData } from "../view/scene";
 import type { Sheet } from "../draw/sheet";
 import { make, Pool, set, setText, show } from "../draw/svg";
+import { CitationMarks } from "./citations";
 
 /** In px. */
 const fontSize = 11.5, lineHeight = 13, gap = 5;
@@ -39,19 +40,26 @@ function placesBeside({ x0, y0, x1, y1 }: Stroke, width: number, rowHeight: numb
 }
 
 export class MessageLabels implements Layer {
-  readonly root = make("g", "message-labels");
-  readonly #texts = new Pool<SVGTextElement>(this.root, () => make("text"));
+  readonly root = make("g");
+  readonly citations = new CitationMarks();
+  readonly #labels = make("g", "message-labels");
+  readonly #texts = new Pool<SVGTextElement>(this.#labels, () => make("text"));
   #drawn: { text: SVGTextElement; box: Box }[] = [];
 
+  constructor() {
+    this.root.append(this.citations.root, this.#labels);
+  }
+
   draw(d: SpaceTimeData, sheet: Sheet, taken: readonly Box[]): void {
-    const all = d.decl.recording ? onSheet(d.arrows, sheet) : [], isCause = (a: Arrow): boolean => litness(a, d) === "cause";
+    const all = d.decl.recording ? onSheet(d.arrows, sheet) : [], numbers = this.citations.draw(d, all, sheet);
+    const isCause = (a: Arrow): boolean => litness(a, d) === "cause" || this.citations.has(a);
     const rank = (a: Arrow): number => (a.intent === "beat" ? 2 : 0) + (isCause(a) ? 0 : 1);
     const arrows = (isCrowd(all, d.nodes, sheet) ? all.filter(isCause) : all)
       .filter((a) => a.intent !== "beat" || sheet.x(a.lands) - sheet.x(a.leaves) > steepBelow)
       .sort((a, b) => Math.abs(a.lands - d.now) - Math.abs(b.lands - d.now)).slice(0, maxLabels)
       // The left side is taken first, so a request reads before its response.
       .sort((a, b) => rank(a) - rank(b) || a.leaves - b.leaves);
-    const strokes = arrows.filter((a) => a.intent !== "beat" || isCause(a)).map((a) => strokeOf(a, sheet)), used = [...taken];
+    const strokes = arrows.filter((a) => a.intent !== "beat" || isCause(a)).map((a) => strokeOf(a, sheet)), used = [...taken, ...numbers];
     const edges = [sheet.x(d.from), sheet.x(d.to)], crossings = (box: Box): number => strokes.filter((s) => covered(box, s) > 0).length;
     const isFree = (box: Box): boolean => !edges.some((x) => box.x0 < x && x < box.x1) && !used.some((other) => overlap(other, box) > 0);
     this.#drawn = [];
@@ -60,10 +68,13 @@ export class MessageLabels implements Layer {
       const options = names.map(truncated).flatMap((name) =>
         placesBeside(strokeOf(a, sheet), textWidth(name, fontSize, cause), sheet.rowHeight).filter(isFree).map((box) => ({ name, box })));
       // A label that lies across another arrow could be taken for that one's. A cause's color tells them apart.
-      const best = options.find((o) => !crossings(o.box)) ?? (rank(a) === 0 ? options.sort((p, q) => crossings(p.box) - crossings(q.box))[0] : undefined);
+      // A cited message says as much as there is room for, even so.
+      const whole = this.citations.has(a) ? options.filter((o) => o.name === options[0]?.name) : [];
+      const best = whole.sort((p, q) => crossings(p.box) - crossings(q.box))[0] ?? options.find((o) => !crossings(o.box))
+        ?? (rank(a) === 0 ? options.sort((p, q) => crossings(p.box) - crossings(q.box))[0] : undefined);
       if (!best) continue;
       used.push({ ...best.box, x0: best.box.x0 - gap, x1: best.box.x1 + gap });
-      this.#write(best.name, best.box, cause ? "t-acc t-b" : a.intent === "beat" ? "t-faint" : isLost(a) ? "t-fault" : "");
+      this.#write(best.name, best.box, cause ? `${isLost(a) ? "t-fault" : "t-acc"} t-b` : a.intent === "beat" ? "t-faint" : isLost(a) ? "t-fault" : "");
     }
     this.#texts.sweep();
   }

@@ -1,7 +1,7 @@
 // What a figure changes for a recording: the diagram comes first, with the events below it. Only recordings load this.
 
 import css from "../../styles/recording.css";
-import { h } from "../dom/dom";
+import { h, setText } from "../dom/dom";
 import { LazyStyles } from "../dom/lazy-styles";
 import type { Session } from "../engine/session";
 import type { Cluster } from "../figure/cluster";
@@ -10,21 +10,25 @@ import type { FigureOptions } from "../figure/options";
 import type { SpaceTime } from "../figure/spacetime";
 import type { Hands, Part, View } from "../view/view";
 import { Words } from "../words/recording";
+import * as Say from "../words/recording";
+import { citationsOf } from "./citations";
 import { Details } from "./details";
 import { EventList } from "./event-list";
 import { MessageLabels } from "./message-labels";
-import { windowAt } from "./window";
+import { allRows, citedRows, rowHeight } from "./rows";
+import { windowAt, windowOfCitation } from "./window";
 
 const styles = new LazyStyles(css);
 
-/** The share of the window's height for the diagram's rows, and the limits of a row's height, in px. */
-const rowsShare = 0.3, minRow = 30, maxRow = 64;
+/** From this many characters in a verdict and its citations, they need the widest column to fit on one screen. */
+const longExplanation = 850;
 
 /** What this module needs from the figure. */
 export interface RecordingHost extends Hands {
   readonly element: HTMLElement;
   readonly options: FigureOptions;
   showWindow(from: number, length: number): void;
+  redraw(): void;
 }
 
 class RecordingFigure implements Part {
@@ -33,20 +37,25 @@ class RecordingFigure implements Part {
   readonly element = this.#details.element;
   readonly #help = h("div", { class: "ql-p recording-help" }, h("p", {}, Words.help),
     h("button", { type: "button", class: "ql-b", click: () => this.host.scenario() }, Words.showText));
+  readonly #moreRows = h("button", { type: "button", class: "ql-b quiet tiny more-rows", click: () => this.#toggleRows() });
+  readonly #labels = new MessageLabels();
   #view: View | undefined;
+  /** Whether hosts that no citation names have rows too. */
+  #showsAll = false;
   /** The session for which the window has been set. */
   #framed: Session | undefined;
   /** Undoes the layout, since the reader may open a scenario next. */
   #leave: (() => void) | undefined;
 
   constructor(private readonly host: RecordingHost, private readonly cluster: Cluster, private readonly diagram: SpaceTime) {
-    diagram.addLabels(new MessageLabels());
+    diagram.addLabels(this.#labels);
   }
 
   update(view: View): void {
     if (!view.decl.recording) return this.#leave?.();
     if (view.lit !== this.#view?.lit) requestAnimationFrame(() => this.#revealRow());
     this.#view = view;
+    this.#followCitation(view);
     // A room's projector has its own layout, without controls.
     if (this.host.element.classList.contains("projected")) this.#leave?.();
     else this.#layOut(view);
@@ -56,19 +65,50 @@ class RecordingFigure implements Part {
     if (this.#framed === view.session || !this.host.element.clientWidth) return;
     this.#framed = view.session;
     this.#frame(view, view.k);
-    if (view.k === failure) this.#highlight(failure);
+    if (view.k === failure && !view.decl.recording.cited) this.#highlight(failure);
   }
 
-  #layOut({ nodes }: View): void {
+  /** Moves the diagram to a citation when the reader goes to it. */
+  #followCitation(view: View): void {
+    const marks = this.#labels.citations, steps = citationsOf(view), current = steps.length && !view.playing ? view.card?.step : undefined;
+    const same = steps === marks.steps || steps.length + marks.steps.length === 0;
+    if (same && current === marks.current) return;
+    [marks.steps, marks.current] = [steps, current];
+    this.diagram.addLabels(this.#labels); // redraws them
+    if (current === undefined) return;
+    this.#showsAll = false;
+    this.#frame(view, view.k);
+  }
+
+  #layOut(view: View): void {
+    const { element } = this.host, citations = citationsOf(view), { text = "" } = view.story?.outcome ?? {};
     this.#leave ??= this.#enter();
-    styles.on(this.host.element);
-    this.diagram.line = Math.round(Math.max(minRow, Math.min(maxRow, (rowsShare * innerHeight) / nodes.size)));
+    styles.on(element);
+    element.classList.toggle("cited", citations.length > 0);
+    element.classList.toggle("wordy", citations.reduce((sum, step) => sum + step.text.length, text.length) >= longExplanation);
+    this.#chooseRows(view);
+  }
+
+  #chooseRows(view: View): void {
+    const citations = citationsOf(view), all = allRows(view), cited = citations.length ? citedRows(view, citations) : all;
+    const selected = view.lit === undefined ? "" : (view.run.event(view.lit)?.n ?? "");
+    const needsAll = all.includes(selected) && !cited.includes(selected), rows = this.#showsAll || needsAll ? all : cited;
+    this.diagram.rows = rows;
+    this.diagram.line = rowHeight(rows.length, citations.length > 0);
+    this.#moreRows.hidden = needsAll || cited.length === all.length;
+    setText(this.#moreRows, this.#showsAll ? Words.citedHosts : Say.allHosts(all.length));
+  }
+
+  #toggleRows(): void {
+    this.#showsAll = !this.#showsAll;
+    this.host.redraw();
   }
 
   #enter(): () => void {
     const { element: figure, options: { whole } } = this.host, stage = this.cluster.element;
     const plain = whole && figure.classList.contains("plain"), { line } = this.diagram;
     figure.classList.add("recorded");
+    this.diagram.element.querySelector(".why")?.after(this.#moreRows);
     // A compact figure, or one with listed parts, has no diagram and keeps its stage.
     const placeholder = document.createComment("");
     if (figure.contains(this.diagram.element)) {
@@ -81,17 +121,20 @@ class RecordingFigure implements Part {
       figure.querySelector(".side")?.append(this.#help);
     }
     return () => {
-      figure.classList.remove("recorded");
+      figure.classList.remove("recorded", "cited", "wordy");
+      this.#moreRows.remove();
       if (plain) figure.classList.add("plain");
       placeholder.replaceWith(stage);
       this.element.remove();
       this.#help.remove();
-      [this.diagram.line, this.#leave] = [line, undefined];
+      [this.diagram.line, this.diagram.rows, this.#leave] = [line, undefined, undefined];
     };
   }
 
   #frame(view: View, event: number): void {
-    const { from, length } = windowAt(view, event, this.diagram.element.clientWidth);
+    const citations = citationsOf(view), width = this.diagram.element.clientWidth, chosen = view.card?.step ?? -1;
+    const index = citations[chosen]?.event === event ? chosen : citations.findIndex((step) => step.event === event);
+    const { from, length } = index < 0 ? windowAt(view, event, width) : windowOfCitation(view, citations, index, citedRows(view, citations), width);
     this.host.showWindow(from, length);
   }
 
@@ -115,7 +158,7 @@ class RecordingFigure implements Part {
   #returnToFailure(): void {
     const view = this.#view, failure = view?.decl.recording?.event;
     if (!view || !failure) return;
-    this.#go(failure, true);
+    this.#go(failure, !view.decl.recording?.cited);
     this.#frame(view, failure);
     this.diagram.element.scrollIntoView({ block: "nearest" });
   }

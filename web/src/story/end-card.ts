@@ -133,7 +133,8 @@ export class EndCard implements Part {
 
   #draw({ outcome }: Card, { nodes, decl }: View): void {
     const { hands } = this, { kind, verdict, label, title, text, why, steps = [], pending, recover, compare } = outcome;
-    fill(this.#answer, h("p", { class: "label" }, verdictIcon(verdict), label), h("h2", {}, richText(title, nodes)), text && h("p", {}, richText(text, nodes)));
+    fill(this.#answer, h("p", { class: "label" }, verdictIcon(verdict), label), h("h2", {}, richText(title, nodes)),
+      ...text.split("\n").map((line) => line && h("p", {}, richText(line, nodes))));
     setText(this.status, [label, title, text].filter(Boolean).map((s) => s.replaceAll("`", "").replace(/\.$/, "")).join(". "));
     fill(this.#reopen, verdictIcon(verdict), h("span", {}, Say.showAnswer(label)), icon("right"));
     // The next steps change the run.
@@ -182,7 +183,8 @@ export class EndCard implements Part {
     // The pin is drawn in the next frame. A tall stage may have it out of view.
     requestAnimationFrame(() => requestAnimationFrame(() => {
       const pin = scene.querySelector(".callout.is-lit");
-      if (!viewport) (pin ?? scene).scrollIntoView({ block: "nearest" });
+      const diagram = this.host.element.querySelector(".cited .st");
+      if (!viewport) (diagram ?? pin ?? scene).scrollIntoView({ block: "nearest" });
       else if (pin) centerIn(viewport, pin);
     }));
   }

@@ -37,7 +37,8 @@ export class Explanation implements Feature {
     }
     const { steps = [] } = ending.outcome, closed = this.#closed;
     const chosen = steps.findIndex((s) => s.event === view.k && s.text === held?.step?.text);
-    const index = chosen < 0 && shared && !view.ending ? steps.findIndex((s) => s.event === view.k) : chosen, step = index < 0 ? undefined : index;
+    const follows = (shared && !view.ending) || view.decl.recording?.cited;
+    const index = chosen < 0 && follows ? steps.findIndex((s) => s.event === view.k) : chosen, step = index < 0 ? undefined : index;
     const pinned = !closed && (this.listsSteps || held) ? steps : [];
     const callouts = pinned.flatMap(({ pins }, i) => pins.map((at) => ({ label: String(i + 1), at, lit: i === step })));
     return { ...view, card: { ...ending, step, closed }, callouts };
@@ -53,7 +54,9 @@ export class Explanation implements Feature {
     const { last, end } = player.teller?.story ?? {};
     if (step && step.event === last && end !== undefined) host.seek(step === steps?.at(-1) ? end : step.t);
     host.why(undefined);
-    if (!step || player.session.decl.recording) host.why(step?.event ?? why);
+    // The diagram marks cited messages by itself.
+    const { recording } = player.session.decl;
+    if (!step || (recording && !recording.cited)) host.why(step?.event ?? why);
   }
 
   /** Puts the card aside, or brings it back. */

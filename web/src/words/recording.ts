@@ -4,7 +4,7 @@ export enum Words {
   details = "Details of the run",
   events = "Events",
   hosts = "Hosts",
-  stack = "Stack trace",
+  stack = "Full error",
   search = "Search messages and logs",
   show = "Events to show",
   program = "Hide TCP and control",
@@ -18,6 +18,7 @@ export enum Words {
   noKnownCause = "no known cause, usually a timer",
   isCause = "A cause of the selected event",
   toFailure = "Go to the failure",
+  citedHosts = "Show fewer hosts",
   showText = "Show the text, or open another",
   starts = "starts",
   receives = "receives",
@@ -34,6 +35,7 @@ export enum Words {
     + "Select an event to see its causes in blue, or step with ← and →.",
 }
 
+export const allHosts = (hosts: number): string => `Show all ${hosts} hosts`;
 export const from = (host: string): string => `from ${host}`;
 export const to = (host: string): string => `to ${host}`;
 export const firstSent = (peer: string, time: string): string => `${peer}, TCP retransmission, first sent at ${time}`;
