@@ -3,8 +3,6 @@ package check
 import (
 	"fmt"
 	"slices"
-	"strconv"
-	"strings"
 
 	"quorumlab/protocols/maelstrom/internal/trace"
 )
@@ -19,34 +17,40 @@ func (h *logHistory) polledOffsets(poll *trace.Op, key string) (offsets []int64)
 	return offsets
 }
 
-// citePoll points at a poll's response, with the offsets of a key that are nearest to one of interest, and a closing remark.
+// citePoll points at a poll's response, with the offsets that it has for a key, and a closing remark.
 func (h *logHistory) citePoll(poll *trace.Op, key string, near int64, remark string) trace.Citation {
-	offsets := h.polledOffsets(poll, key)
-	if len(offsets) == 0 {
-		return sent(poll.Response, "%s, and %s returns no messages%s.", showPoll(poll, key), poll.Node, remark)
+	returned := showOffsets(h.polledOffsets(poll, key), near)
+	return sent(poll.Response, "%s, and %s returns %s%s.", showPoll(poll, key), poll.Node, returned, remark)
+}
+
+// showOffsets returns a text such as "offsets 0 to 4 and 6". Of many ranges, it keeps those around one offset.
+func showOffsets(offsets []int64, near int64) string {
+	switch len(offsets) {
+	case 0:
+		return "no messages"
+	case 1:
+		return fmt.Sprint("offset ", offsets[0])
 	}
-	at := len(offsets) - 1
-	for i := len(offsets) - 1; i >= 0; i-- {
-		if offsets[i] == near {
-			at = i
-			break
-		} else if offsets[i] > near {
-			at = i
+	var ranges []string
+	at := 0 // the last range that starts at or before near
+	for start, end := 0, 1; start < len(offsets); start, end = end, end+1 {
+		for end < len(offsets) && offsets[end] == offsets[end-1]+1 {
+			end++
 		}
-	}
-	var words []string
-	for i, offset := range offsets {
-		if i >= at-2 && i <= at+1 {
-			words = append(words, strconv.FormatInt(offset, 10))
-		} else if i == at-3 || i == at+2 {
-			words = append(words, "…")
+		if offsets[start] <= near {
+			at = len(ranges)
 		}
+		text := fmt.Sprint(offsets[start])
+		if end-start > 1 {
+			text = fmt.Sprintf("%d to %d", offsets[start], offsets[end-1])
+		}
+		ranges = append(ranges, text)
 	}
-	noun := "offsets"
-	if len(offsets) == 1 {
-		noun = "offset"
+	shown := ranges[max(0, at-1):min(at+2, len(ranges))]
+	if len(shown) < len(ranges) {
+		return "offsets " + showList(shown) + " among others"
 	}
-	return sent(poll.Response, "%s, and %s returns %s %s%s.", showPoll(poll, key), poll.Node, noun, strings.Join(words, ", "), remark)
+	return "offsets " + showList(shown)
 }
 
 func (h *logHistory) explainBackwardPoll(previous, next logRecord) trace.Finding {
@@ -81,6 +85,9 @@ func (h *logHistory) whyNotPolled(missing logRecord, poll *trace.Op) explanation
 		missing.op = send
 	}
 	if !missing.polled() && missing.op.Call > poll.Return {
+		if missing.op.Node != poll.Node && poll.Request > 0 && !nodesCommunicate(h.run) {
+			return because(silentNodesHint)
+		}
 		return because(fmt.Sprintf("The send began only after that poll, but got offset %d, which the poll had passed. "+
 			"A new message must get a higher offset than all earlier ones of its key.", missing.offset))
 	}
@@ -138,15 +145,16 @@ func (h *logHistory) storedMessage(missing logRecord, poll *trace.Op) explanatio
 
 // droppedByCommit points at a commit that covers a message which the poll's node used to return.
 func (h *logHistory) droppedByCommit(missing logRecord, poll *trace.Op) explanation {
+	i := slices.IndexFunc(h.polls, func(r logRecord) bool {
+		return r.key == missing.key && r.offset == missing.offset && r.op.Node == poll.Node
+	})
+	if i < 0 {
+		return explanation{}
+	}
 	for _, commit := range succeeded(h.run, "commit_offsets") {
 		offset, ok := offsetOf(commit.In, missing.key)
-		if !ok || offset < missing.offset || commit.Return >= poll.Call || commit.Node != poll.Node {
-			continue
-		}
-		returned := func(r logRecord) bool {
-			return r.key == missing.key && r.offset == missing.offset && r.op.Node == poll.Node && r.op.Return <= commit.Call
-		}
-		if slices.ContainsFunc(h.polls, returned) {
+		between := commit.Call >= h.polls[i].op.Return && commit.Return < poll.Call
+		if ok && offset >= missing.offset && between && commit.Node == poll.Node {
 			hint := fmt.Sprintf("%s returned the message before its offset was committed, but not afterwards. "+
 				"A commit must not hide messages from polls.", poll.Node)
 			return because(hint, citeCommit(commit, missing.key))

@@ -67,6 +67,19 @@ func TestOffsetConflictsCiteTheirCause(t *testing.T) {
 	})
 }
 
+func TestOffsetsAreShownAsRangesAroundTheOneOfInterest(t *testing.T) {
+	for want, offsets := range map[string][]int64{
+		"no messages":                     nil,
+		"offset 4":                        {4},
+		"offsets 0 to 4 and 6 to 7":       {0, 1, 2, 3, 4, 6, 7},
+		"offsets 2, 4 and 6 among others": {0, 2, 4, 6, 8},
+	} {
+		if got := showOffsets(offsets, 5); got != want {
+			t.Errorf("%v is shown as %q, want %q", offsets, got, want)
+		}
+	}
+}
+
 func TestWrongPollsCiteTheirCause(t *testing.T) {
 	const skips = "poll skips a message"
 	checkStories(t, "kafka", checkLog, []storyCase{
@@ -91,7 +104,18 @@ func TestWrongPollsCiteTheirCause(t *testing.T) {
 			}
 		}},
 		{name: "offset filled later", kind: skips, hint: "began only after", tell: func(s *story) []int {
+			return []int{s.polled("n0", 0, "[0,10],[2,12]"), s.appended("n0", 11, 1)}
+		}},
+		{name: "separate logs", kind: skips, hint: "No node ever sent", tell: func(s *story) []int {
 			return []int{s.polled("n1", 0, "[0,10],[2,12]"), s.appended("n0", 11, 1)}
+		}},
+		{name: "commit hides messages", kind: skips, hint: "must not hide", tell: func(s *story) []int {
+			s.appended("n0", 10, 0)
+			cited := []int{s.polled("n0", 0, "[0,10]"), s.appended("n0", 11, 1)}
+			s.final(s.polled("n0", 0, "[0,10],[1,11]"))
+			s.run.Ops[len(s.run.Ops)-1].Client = "c3"
+			commit := s.done("n0", `{"type":"commit_offsets","offsets":{"7":1}}`, `{"type":"commit_offsets_ok"}`)
+			return append(cited, commit, s.polled("n0", 1, "[2,12]"))
 		}},
 		{name: "lost copy", kind: "message never polled", hint: "partition dropped", tell: func(s *story) []int {
 			cited := []int{s.appended("n0", 10, 0), s.drop(s.send("n0", "n1", `{"type":"copy","key":"7","msg":10}`))}

@@ -45,13 +45,16 @@ func (w missedWrite) mechanism(run *trace.Run) explanation {
 	return firstExplanation(weakService(run, w.reader, w.key), w.restart(run, write, read), w.replication(run, write, read))
 }
 
-// weakService blames a service that is not linearizable, if the operation's last call went to one.
+// weakService blames a service that is not linearizable, if an operation was passed on to one, or else last read from one.
 func weakService(run *trace.Run, op *trace.Op, key string) explanation {
 	calls := storeCalls(run, op, key)
-	if len(calls) == 0 || !calls[len(calls)-1].weak() {
+	call, found := lastCall(calls, func(c storeCall) bool { return c.request.Type == op.Type() })
+	if !found {
+		call, found = lastCall(calls, storeCall.reads)
+	}
+	if !found || !call.weak() {
 		return explanation{}
 	}
-	call := calls[len(calls)-1]
 	return because(weakServiceHint(call), call.cite())
 }
 
@@ -94,9 +97,9 @@ func (w missedWrite) replication(run *trace.Run, write, read exchange) explanati
 		return explanation{}
 	}
 	alone := fmt.Sprintf("%s responded from its own state, without waiting for another node or a service.", to)
-	asked := landed(read.request.ID, "%s receives the %s request, and responds without waiting for any other node.", to, read.request.Type)
+	asked := landed(read.request.ID, "%s receives the %s request, and responds without waiting for a node or a service.", to, read.request.Type)
 	if !nodesCommunicate(run) {
-		return because("No node ever sent a message to another node or to a service, so each knows only its own clients' requests.", asked)
+		return because(silentNodesHint, asked)
 	}
 	copies := messagesCarrying(run, to, write.request, read.response.ID, w.key, w.value)
 	arrived := func(m *trace.Message) bool { return m.Fate == trace.Delivered && m.Landed <= read.response.Sent }
@@ -105,22 +108,34 @@ func (w missedWrite) replication(run *trace.Run, write, read exchange) explanati
 		got := landed(m.ID, "%s receives %s from %s in %s.", to, w.noun, m.From, messageName(m))
 		return because(fmt.Sprintf("%s had received %s, but its response does not reflect it.", to, w.noun), got)
 	}
-	if len(copies) == 0 {
-		return because(alone, asked)
+	if len(copies) > 0 {
+		why := w.undelivered(copies[len(copies)-1])
+		return because(why.hint+" "+alone, append(why.citations, asked)...)
 	}
-	m := copies[len(copies)-1]
+	if stored, ok := lastCall(storeCalls(run, w.writer, w.key), storeCall.changes); ok {
+		hint := fmt.Sprintf("%s stored %s in %s, but %s responded from its own memory, without asking %[3]s.", from, w.noun, stored.node(), to)
+		return because(hint, stored.cite(), asked)
+	}
+	return because(alone, asked)
+}
+
+// undelivered says what became of a copy that did not arrive in time.
+func (w missedWrite) undelivered(m *trace.Message) explanation {
+	to := m.To
 	switch m.Fate {
 	case trace.Partitioned:
 		lost := landed(m.ID, "A partition drops %s from %s to %s, which carries %s.", messageName(m), m.From, to, w.noun)
-		return because(fmt.Sprintf("A partition dropped the copy of %s, and no other reached %s in time. %s", w.noun, to, alone), lost, asked)
+		return because(fmt.Sprintf("A partition dropped the copy of %s, and no other reached %s in time.", w.noun, to), lost)
 	case trace.NodeDown:
 		lost := landed(m.ID, "%s is down, and misses %s from %s, which carries %s.", to, messageName(m), m.From, w.noun)
-		return because(fmt.Sprintf("%s was down when the copy of %s arrived. %s", to, w.noun, alone), lost, asked)
+		return because(fmt.Sprintf("%s was down when the copy of %s arrived.", to, w.noun), lost)
 	}
 	late := landed(m.ID, "Only now does %s reach %s, in %s from %s.", w.noun, to, messageName(m), m.From)
 	left := sent(m.ID, "%s sends %s to %s in %s.", m.From, w.noun, to, messageName(m))
-	return because(fmt.Sprintf("The copy of %s was still in flight. %s", w.noun, alone), left, late, asked)
+	return because(fmt.Sprintf("The copy of %s was still in flight.", w.noun), left, late)
 }
+
+const silentNodesHint = "No node ever sent a message to another node or to a service, so each knows only its own clients' requests."
 
 // nodesCommunicate reports whether any node sent a message to another node or to a service.
 func nodesCommunicate(run *trace.Run) bool {

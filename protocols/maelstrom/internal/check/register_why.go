@@ -50,13 +50,27 @@ func (v *registerViolation) story(run *trace.Run) (string, []*registerOp, explan
 	if twin != nil && (rival == nil || twin.Return >= rival.Return) {
 		text := fmt.Sprintf("%s and %s both accepted a cas of key %s from %s, but in no order can both find that value",
 			twin.Node, c.Node, c.key, shorten(c.seen))
-		return text, append(shown, twin), v.mechanism(run, twin, shown)
+		return text, append(shown, twin), v.mechanism(run, twin)
 	}
 	if rival == nil {
-		return opening + ", which fits no order of the operations on that key", shown, v.mechanism(run, nil, shown)
+		return opening + ", which fits no order of the operations on that key", shown, v.mechanism(run, nil)
+	}
+	if source != nil && source.Return < rival.Call {
+		shown = []*registerOp{source} // these three are in sequence, and need no others to fix their order
+	}
+	if origin := v.origin(rival); origin != nil {
+		shown = append(shown, origin)
 	}
 	text := fmt.Sprintf("%s, although %s had already %s", opening, rival.Node, rival.past())
-	return text, append(shown, rival), v.mechanism(run, rival, shown)
+	return text, append(shown, rival), v.mechanism(run, rival)
+}
+
+// origin returns the last operation that can have written what a read returned, or nil if there is none or it is not a read.
+func (v *registerViolation) origin(read *registerOp) *registerOp {
+	if read.sets != registerUnset || read.seen == registerUnset {
+		return nil
+	}
+	return lastRegisterOp(v.earlier, func(o *registerOp) bool { return o.sets == read.seen && o.Call <= read.Return })
 }
 
 // rival returns an operation that ended before the culprit began, and left a state that the culprit contradicts. It is the last
@@ -67,15 +81,14 @@ func (v *registerViolation) rival() *registerOp {
 		return known && o.Return < v.culprit.Call && !v.culprit.allows(state)
 	}
 	rival := lastRegisterOp(v.needed, contradicts)
-	if rival == nil {
-		return lastRegisterOp(v.earlier, func(o *registerOp) bool { return len(v.needed) == 0 && contradicts(o) })
+	if rival == nil && len(v.needed) == 0 {
+		return lastRegisterOp(v.earlier, contradicts)
 	}
-	// A write is easier to follow than a read of its value.
-	state, _ := rival.leaves()
-	write := lastRegisterOp(v.earlier, func(o *registerOp) bool { return o.sets != registerUnset && o.Call <= rival.Return })
-	if write != nil && write.sets == state && contradicts(write) {
-		v.needed = slices.DeleteFunc(v.needed, func(o *registerOp) bool { return o == rival })
-		return write
+	if rival == nil {
+		return nil
+	}
+	if write := v.origin(rival); write != nil && contradicts(write) {
+		return write // it is easier to follow than a read of its value
 	}
 	return rival
 }
@@ -120,63 +133,6 @@ func (v *registerViolation) unwritten(run *trace.Run, opening string, rival *reg
 		return text, shown, why
 	}
 	return text, shown, explanation{}
-}
-
-// mechanism looks for the reason why the culprit missed the rival, which may be nil.
-func (v *registerViolation) mechanism(run *trace.Run, rival *registerOp, shown []*registerOp) explanation {
-	c := v.culprit
-	candidates := []explanation{weakService(run, c.Op, c.key)}
-	split := splitCas(run, c)
-	for _, o := range append([]*registerOp{rival}, shown...) {
-		if other := splitCas(run, o); other.hint != "" && (split.hint == "" || o == rival) {
-			split = because(other.hint, append(split.citations, other.citations...)...)
-		}
-	}
-	candidates = append(candidates, split)
-	if rival != nil {
-		state, _ := rival.leaves()
-		missed := missedWrite{rival.Op, c.Op, c.key, state, "the value " + shorten(state)}
-		candidates = append(candidates, v.overwritten(run, rival), missed.mechanism(run))
-	}
-	return firstExplanation(candidates...)
-}
-
-// splitCas blames a cas that its node carried out as a read and a write of a service.
-func splitCas(run *trace.Run, o *registerOp) explanation {
-	if o == nil || !o.swaps() {
-		return explanation{}
-	}
-	calls := storeCalls(run, o.Op, o.key)
-	write, wrote := lastCall(calls, func(c storeCall) bool { return c.request.Type == "write" && trace.JSON(c.in["value"]) == o.sets })
-	if !wrote {
-		return explanation{}
-	}
-	read, compared := lastCall(calls, func(c storeCall) bool {
-		return c.reads() && c.sameKey(write) && c.response.ID < write.request.ID && trace.JSON(c.out["value"]) == o.seen
-	})
-	if !compared {
-		return explanation{}
-	}
-	hint := fmt.Sprintf("%s carries out a cas as a read and then a write, so another update can come between them. "+
-		"%s has a cas of its own, which does both at once.", write.request.From, write.node())
-	return because(hint, read.cite(), write.cite())
-}
-
-// overwritten blames a copy of the old value that reached the rival's own node after the rival.
-func (v *registerViolation) overwritten(run *trace.Run, rival *registerOp) explanation {
-	c := v.culprit
-	first, ok := servedBy(run, rival.Op)
-	second, answered := servedBy(run, c.Op)
-	if !ok || !answered || first.node() != second.node() || !second.servedAlone(run) || c.differs || c.seen == registerUnset {
-		return explanation{}
-	}
-	for _, m := range slices.Backward(messagesCarrying(run, second.node(), run.Message(1), second.response.ID, c.key, c.seen)) {
-		if m.Fate == trace.Delivered && m.Landed > first.response.Sent && m.Landed <= second.response.Sent {
-			hint := fmt.Sprintf("%s had the newer value, but returned to the older one after a late message from %s.", m.To, m.From)
-			return because(hint, landed(m.ID, "%s receives the older value %s in %s from %s.", m.To, shorten(c.seen), messageName(m), m.From))
-		}
-	}
-	return explanation{}
 }
 
 func lastRegisterOp(ops []*registerOp, wanted func(*registerOp) bool) *registerOp {

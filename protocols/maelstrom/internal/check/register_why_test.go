@@ -39,6 +39,14 @@ func TestRegisterViolationsCiteTheirCause(t *testing.T) {
 			late := s.send("n1", "n0", `{"type":"replicate","store":{"7":1}}`)
 			return []int{old, s.done("n0", kvWrite(7, 2), kvWriteOK), s.deliver(late), s.done("n0", kvRead(7), kvReadOK(1))}
 		}},
+		{name: "cache", kind: kind, hint: "without asking lin-kv", tell: func(s *story) []int {
+			old, write := s.done("n1", kvWrite(7, 1), kvWriteOK), s.call("n0", kvWrite(7, 2))
+			return append([]int{old, s.ask("n0", trace.LinKV, kvWrite(7, 2), kvWriteOK), s.reply(write, kvWriteOK)}, staleRead(s)...)
+		}},
+		{name: "reads go back during a write", kind: kind, tell: func(s *story) []int {
+			old, write := s.done("n1", kvWrite(7, 1), kvWriteOK), s.call("n0", kvWrite(7, 2))
+			return []int{old, write, s.done("n1", kvRead(7), kvReadOK(2)), s.done("n1", kvRead(7), kvReadOK(1))}
+		}},
 		{name: "weak service", kind: kind, hint: "n1 relies on seq-kv", tell: func(s *story) []int {
 			cited := overwrite(s)
 			read := s.call("n1", kvRead(7))
@@ -60,9 +68,9 @@ func TestRegisterViolationsCiteTheirCause(t *testing.T) {
 		{name: "cas as a read and a write", kind: kind, hint: "a read and then a write", tell: func(s *story) []int {
 			written := s.done("n0", kvWrite(7, 1), kvWriteOK)
 			a, b := s.call("n0", kvCas(7, 1, 2)), s.call("n1", kvCas(7, 1, 3))
+			s.ask("n0", trace.LinKV, kvRead(7), kvReadOK(1))
 			return []int{
-				written,
-				s.ask("n0", trace.LinKV, kvRead(7), kvReadOK(1)), s.ask("n1", trace.LinKV, kvRead(7), kvReadOK(1)),
+				written, s.ask("n1", trace.LinKV, kvRead(7), kvReadOK(1)),
 				s.ask("n0", trace.LinKV, kvWrite(7, 2), kvWriteOK), s.ask("n1", trace.LinKV, kvWrite(7, 3), kvWriteOK),
 				s.reply(a, kvCasOK), s.reply(b, kvCasOK),
 			}
