@@ -10,6 +10,7 @@ import (
 	"io/fs"
 	"os"
 	"os/signal"
+	"slices"
 	"strings"
 	"syscall"
 
@@ -50,6 +51,9 @@ type Command struct {
 	Name    string
 	Manual  string // the full manual page
 	Prepare func() (*flag.FlagSet, Action)
+
+	// PassesArguments says that the positional arguments are for another program, so that no word after "--" is a flag.
+	PassesArguments bool
 }
 
 // An Action runs a command after its flags are parsed, and returns the exit code. args are the positional arguments.
@@ -99,6 +103,10 @@ func (m *Main) dispatch(ctx context.Context, c *Command, args []string) int {
 	flags, act := c.Prepare()
 	flags.SetOutput(io.Discard) // the manual documents the flags
 	flags.Usage = func() {}
+	var passed []string
+	if end := slices.Index(args, "--"); c.PassesArguments && end >= 0 {
+		args, passed = args[:end], args[end+1:]
+	}
 	rest, err := parse(flags, args)
 	if errors.Is(err, flag.ErrHelp) {
 		fmt.Fprint(m.Stdout, c.Manual)
@@ -107,7 +115,7 @@ func (m *Main) dispatch(ctx context.Context, c *Command, args []string) int {
 	if err != nil {
 		return m.Usage(c.Name, "%v", err)
 	}
-	return act(ctx, rest)
+	return act(ctx, append(rest, passed...))
 }
 
 // parse parses flags before, between and after positional arguments, and returns the positional ones.

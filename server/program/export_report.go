@@ -3,7 +3,6 @@ package program
 import (
 	"fmt"
 	"io"
-	"os"
 	"time"
 
 	"quorumlab/server/internal/staticsite"
@@ -18,12 +17,7 @@ type exportProgress struct {
 }
 
 func newExportProgress(to io.Writer) *exportProgress {
-	p := &exportProgress{to: to}
-	if f, ok := to.(*os.File); ok {
-		info, err := f.Stat()
-		p.terminal = err == nil && info.Mode()&os.ModeCharDevice != 0
-	}
-	return p
+	return &exportProgress{to: to, terminal: isTerminal(to)}
 }
 
 func (p *exportProgress) show(stage string, done, total int) {

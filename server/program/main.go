@@ -40,6 +40,7 @@ func New() *Main {
 		{Name: "room", Prepare: m.room},
 		{Name: "lesson", Prepare: m.lesson},
 		{Name: "grade", Prepare: m.grade},
+		{Name: "test", Prepare: m.testNode, PassesArguments: true},
 		{Name: "init", Prepare: m.initTests},
 		{Name: "licenses", Prepare: m.licenses},
 		{Name: "unpack", Prepare: m.unpack},

@@ -106,7 +106,7 @@ func TestAManualNamesEveryOptionAndNoOther(t *testing.T) {
 		}
 		flags, _ := c.Prepare()
 		flags.VisitAll(func(f *flag.Flag) {
-			if !told[f.Name] {
+			if short := strings.Contains(c.Manual, ", -"+f.Name+" "); !told[f.Name] && !short {
 				t.Errorf("%s --%s is missing from the manual", c.Name, f.Name)
 			}
 			delete(told, f.Name)

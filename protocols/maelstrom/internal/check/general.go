@@ -45,7 +45,7 @@ func checkRequestTypes(run *trace.Run) []trace.Finding {
 // neverSucceeded reports all the operations of one type.
 func neverSucceeded(run *trace.Run, ops []*trace.Op) trace.Finding {
 	summary, example := outcomes(ops)
-	f := trace.Finding{Kind: "request never succeeds", Text: fmt.Sprintf("no %s request succeeded: %s", ops[0].Type(), summary)}
+	f := trace.Finding{Kind: NeverSucceeds, Text: fmt.Sprintf("no %s request succeeded: %s", ops[0].Type(), summary)}
 	if run.Workload != "lin-kv" || slices.ContainsFunc(ops, func(op *trace.Op) bool { return !describesRegister(op) }) {
 		return explained(run, f, whyUnsuccessful(run, example))
 	}
@@ -121,7 +121,7 @@ func checkAvailability(run *trace.Run, required float64) []trace.Finding {
 	summary, example := outcomes(unsuccessful)
 	text := fmt.Sprintf("%d of %s succeeded, but --availability requires %.6g%%: %s",
 		ok, showCount(len(run.Ops), "request"), 100*required, summary)
-	return []trace.Finding{explained(run, trace.Finding{Kind: "availability too low", Text: text}, whyUnsuccessful(run, example))}
+	return []trace.Finding{explained(run, trace.Finding{Kind: Unavailable, Text: text}, whyUnsuccessful(run, example))}
 }
 
 // checkFinalReads warns of final reads that did not succeed, because their nodes' final states go unchecked.

@@ -1,0 +1,106 @@
+package maelstrom
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"quorumlab/protocols/maelstrom/internal/check"
+	"quorumlab/protocols/maelstrom/internal/cluster"
+	"quorumlab/protocols/maelstrom/internal/host"
+	"quorumlab/protocols/maelstrom/internal/trace"
+)
+
+// A tester is the state of one call of Test.
+type tester struct {
+	Options
+	config  cluster.Config // without a seed, a program or logs
+	tempDir string
+
+	// Once it is prepared, the node is a module in virtual time, and otherwise a program.
+	module  *host.Module
+	program string
+
+	notes    []string
+	messages int // of all runs so far
+	reported time.Time
+}
+
+// An attempt is one run with its verdict.
+type attempt struct {
+	*trace.Run
+	timeLimit time.Duration
+	latency   *check.Latency
+
+	decisive *trace.Finding // why it failed or was not checked; nil if it passed
+	others   []trace.Finding
+}
+
+func (a *attempt) failed() bool { return a.decisive != nil && a.decisive.Severity == trace.Failure }
+
+// try runs one seed, and checks it. activity names it in the progress line.
+func (t *tester) try(ctx context.Context, activity string, seed uint64, timeLimit time.Duration) (*attempt, error) {
+	config := t.config
+	config.Seed, config.TimeLimit = seed, timeLimit
+	config.LogStderr, config.LogSend, config.LogReceive = t.LogStderr, t.LogNetSend, t.LogNetRecv
+	config.Progress = func(now time.Duration, messages int) { t.reportRun(activity, now, timeLimit, messages) }
+	if t.module != nil {
+		config.Module = t.module
+	} else {
+		command, err := t.command()
+		if err != nil {
+			return nil, err
+		}
+		config.Program = command
+	}
+	run, err := cluster.Run(ctx, config)
+	if err != nil {
+		return nil, err
+	}
+	t.messages += len(run.Messages)
+	a := &attempt{Run: run, timeLimit: timeLimit, decisive: run.Stopped}
+	if run.Stopped == nil {
+		report := check.Run(run, check.Options{Model: t.model(), Availability: t.Availability})
+		a.latency = report.Latency
+		a.decisive, a.others = decide(report.Findings, t.Strict)
+	}
+	return a, nil
+}
+
+// decide picks the finding that gives the verdict: the first failure, or else the first reason that there is none.
+func decide(findings []trace.Finding, strict bool) (decisive *trace.Finding, others []trace.Finding) {
+	for i := range findings {
+		f := &findings[i]
+		if strict && f.Severity == trace.Warning {
+			f.Severity = trace.Failure
+		}
+		if f.Severity != trace.Warning && (decisive == nil || f.Severity < decisive.Severity) {
+			decisive = f
+		}
+	}
+	for i, f := range findings {
+		if &findings[i] != decisive && f.Severity != trace.NotChecked {
+			others = append(others, f)
+		}
+	}
+	return decisive, others
+}
+
+func (t *tester) report(status string) {
+	if t.Progress != nil {
+		t.Progress(status)
+	}
+	t.reported = time.Now()
+}
+
+func (t *tester) reportRun(activity string, now, timeLimit time.Duration, messages int) {
+	const interval = 200 * time.Millisecond
+	if t.Progress == nil || time.Since(t.reported) < interval {
+		return
+	}
+	phase := fmt.Sprintf("%.0f of %.4g s", now.Seconds(), timeLimit.Seconds())
+	if now > timeLimit {
+		phase = "waiting for the nodes to settle"
+	}
+	t.report(fmt.Sprintf("%s: %s, %d messages", activity, phase, messages))
+}

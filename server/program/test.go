@@ -1,0 +1,47 @@
+package program
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"strings"
+
+	"quorumlab/protocols/maelstrom"
+	"quorumlab/server/cli"
+)
+
+// testNode defines the command that tests a Maelstrom node. Nothing else may call maelstrom.Test, which starts a program.
+func (m *Main) testNode() (*flag.FlagSet, cli.Action) {
+	var f testFlags
+	flags := flag.NewFlagSet("test", flag.ContinueOnError)
+	f.define(flags)
+	return flags, func(ctx context.Context, args []string) int {
+		options, err := f.options(args, m.Stderr)
+		if err != nil {
+			return m.Usage("test", "%v", err)
+		}
+		status := newStatusLine(m.Stderr)
+		if logs := f.logStderr || f.logNetSend || f.logNetRecv; !logs {
+			options.Progress = status.show
+		}
+		result, err := maelstrom.Test(ctx, options)
+		status.clear()
+		switch {
+		case ctx.Err() != nil:
+			return m.Fail("test", errors.New("interrupted"))
+		case err != nil && strings.HasPrefix(err.Error(), "-"): // it names a flag
+			return m.Usage("test", "%v", err)
+		case err != nil:
+			fmt.Fprintf(m.Stderr, "%s test: %v\n", m.Name, err)
+			return cli.ExitUsage
+		}
+		if err := m.reportTest(ctx, &f, result); err != nil {
+			return m.Fail("test", err)
+		}
+		if result.Finding != nil {
+			return cli.ExitError
+		}
+		return cli.ExitOK
+	}
+}
