@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -162,7 +163,7 @@ func idText(id json.RawMessage) string {
 }
 
 // quote returns a user's word for a sentence.
-func quote(word string) string { return engine.Quote(recording.Clip(word, 60)) }
+func quote(word string) string { return strconv.Quote(recording.Clip(word, 60)) }
 
 // excerpt returns the start of a user's line, on one line.
 func excerpt(line []byte) string {
