@@ -16,6 +16,13 @@ func (r logRecord) cite() trace.Citation {
 	return sent(r.op.Response, "%s, and %s returns message %s at offset %d.", showPoll(r.op, r.key), r.op.Node, message, r.offset)
 }
 
+// citeCall points at a call that a node made while a send was in progress.
+func (r logRecord) citeCall(call storeCall) trace.Citation {
+	c := call.cite()
+	c.Text = fmt.Sprintf("During the send of %s, %s", shorten(r.message), c.Text)
+	return c
+}
+
 // past says what the node claimed.
 func (r logRecord) past() string {
 	verb := "acknowledged"
@@ -41,6 +48,10 @@ func (h *logHistory) explainSharedOffset(first, second logRecord) trace.Finding 
 	f := trace.Finding{Kind: "two messages at one offset"}
 	f.Text = fmt.Sprintf("offset %d of key %s has two messages: %s %s there, and %s %s",
 		first.offset, show(first.key), first.past(), shorten(first.message), second.past(), shorten(second.message))
+	if first.past() == second.past() {
+		f.Text = fmt.Sprintf("offset %d of key %s has two messages: %s both %s and %s there",
+			first.offset, show(first.key), first.past(), shorten(first.message), shorten(second.message))
+	}
 	facts := []trace.Citation{first.cite(), second.cite()}
 	if !second.polled() {
 		return h.sharedAssignment(first, second).explain(h.run, f, facts...)
@@ -74,13 +85,16 @@ func (h *logHistory) sharedAssignment(a, b logRecord) explanation {
 		updateB, updatedB := updateAfter(callsB, readB, updateA)
 		if updatedA && updatedB {
 			hint := racingUpdatesHint(readB, updateA, updateB)
-			return because(hint, readA.cite(), readB.cite(), updateA.cite(), updateB.cite())
+			return because(hint, a.citeCall(readA), b.citeCall(readB), a.citeCall(updateA), b.citeCall(updateB))
 		}
 	}
 	if len(callsA) > 0 || len(callsB) > 0 {
 		why := because(weakService(h.run, b.op, b.key).hint)
-		for _, c := range slices.Concat(callsA[:min(2, len(callsA))], callsB[:min(2, len(callsB))]) {
-			why.citations = append(why.citations, c.cite())
+		for _, c := range callsA[:min(2, len(callsA))] {
+			why.citations = append(why.citations, a.citeCall(c))
+		}
+		for _, c := range callsB[:min(2, len(callsB))] {
+			why.citations = append(why.citations, b.citeCall(c))
 		}
 		return why
 	}

@@ -18,9 +18,35 @@ func (v *registerViolation) mechanism(run *trace.Run, rival *registerOp) explana
 	if rival != nil {
 		state, _ := rival.leaves()
 		missed := missedWrite{rival.Op, c.Op, c.key, state, "the value " + shorten(state)}
-		candidates = append(candidates, v.overwritten(run, rival), missed.mechanism(run))
+		why := missed.mechanism(run)
+		why.citations = append(why.citations, cachedRead(run, c))
+		candidates = append(candidates, v.overwritten(run, rival), why)
 	}
 	return firstExplanation(candidates...)
+}
+
+// cachedRead points at the node's last read of the key from a service, if it got the value that the node later returned by itself.
+// Otherwise it points at nothing.
+func cachedRead(run *trace.Run, o *registerOp) trace.Citation {
+	e, ok := servedBy(run, o.Op)
+	if !ok || !e.servedAlone(run) {
+		return trace.Citation{}
+	}
+	for id := e.response.ID - 1; id > 0; id-- {
+		m := run.Message(id)
+		if m.To != e.node() || m.Type != "read_ok" || m.Request == 0 || !slices.Contains(run.Services, m.From) {
+			continue
+		}
+		call := answeredCall(run, m)
+		if !hasWord(trace.JSON(call.in["key"]), o.key) {
+			continue
+		}
+		if trace.JSON(call.out["value"]) == o.seen {
+			return call.cite()
+		}
+		break
+	}
+	return trace.Citation{}
 }
 
 // splitCas blames a cas that its node carried out as a read and a write of a service, if another update came between them.
@@ -55,11 +81,12 @@ func (v *registerViolation) overwritten(run *trace.Run, rival *registerOp) expla
 	c := v.culprit
 	first, ok := servedBy(run, rival.Op)
 	second, answered := servedBy(run, c.Op)
-	if !ok || !answered || first.node() != second.node() || !second.servedAlone(run) || c.differs || c.seen == registerUnset {
+	if !ok || !answered || first.node() != second.node() || c.differs || c.seen == registerUnset {
 		return explanation{}
 	}
 	for _, m := range slices.Backward(messagesCarrying(run, second.node(), run.Message(1), second.response.ID, c.key, c.seen)) {
-		if m.Fate == trace.Delivered && m.Landed > first.response.Sent && m.Landed <= second.response.Sent {
+		between := m.Fate == trace.Delivered && m.Landed > first.response.Sent && m.Landed <= second.request.Landed
+		if between && m.Request == 0 {
 			hint := fmt.Sprintf("%s had the newer value, but returned to the older one after a late message from %s.", m.To, m.From)
 			return because(hint, landed(m.ID, "%s receives the older value %s in %s from %s.", m.To, shorten(c.seen), messageName(m), m.From))
 		}

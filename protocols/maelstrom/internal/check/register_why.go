@@ -62,7 +62,11 @@ func (v *registerViolation) story(run *trace.Run) (string, []*registerOp, explan
 		shown = append(shown, origin)
 	}
 	text := fmt.Sprintf("%s, although %s had already %s", opening, rival.Node, rival.past())
-	return text, append(shown, rival), v.mechanism(run, rival)
+	why := v.mechanism(run, rival)
+	if len(why.citations) > 2 { // these tell the order in which things happened, so other clients' reads add nothing
+		shown = slices.DeleteFunc(shown, func(o *registerOp) bool { return o.sets == registerUnset })
+	}
+	return text, append(shown, rival), why
 }
 
 // origin returns the last operation that can have written what a read returned, or nil if there is none or it is not a read.

@@ -85,8 +85,7 @@ func (h *txnHistory) isolatedNodes() (trace.Finding, bool) {
 	writer, reader := h.txns[misses[0].writer], h.txns[r.reader]
 	value, _ := writer.finalWrite(r.key)
 	f := trace.Finding{Severity: trace.Warning, Kind: "writes not replicated"}
-	f.Text = fmt.Sprintf("no transaction ever read a write from another node, although %d reads came at least %v after one",
-		len(misses), isolatedDelayMin)
+	f.Text = fmt.Sprintf("no transaction ever read a write from another node, although %d reads should have", len(misses))
 	why := missedWrite{writer.Op, reader.Op, r.key, value, "the write"}.mechanism(h.run)
 	wrote := sent(writer.Response, "%s commits %s, which writes %s.", writer.Node, writer.name(), txnVersion{r.key, value})
 	return why.explain(h.run, f, wrote, h.citeRead(r)), true
@@ -108,20 +107,20 @@ func (h *txnHistory) missedVersions() (misses []txnMiss) {
 			}
 		}
 	}
-	faults := faultPeriods(h.run)
+	faults, delay := faultPeriods(h.run), isolatedDelayMin
 	if len(h.run.Messages) > 0 && !nodesCommunicate(h.run) {
-		faults = nil // they can't have stopped a message
+		faults, delay = nil, 0 // there was no message to stop or to wait for
 	}
 	for _, r := range h.reads {
 		reader, candidates := h.txns[r.reader], writers[r.key]
 		// Only the last write that began early enough is considered.
-		n := sort.Search(len(candidates), func(i int) bool { return h.txns[candidates[i]].Call > reader.Call-isolatedDelayMin })
+		n := sort.Search(len(candidates), func(i int) bool { return h.txns[candidates[i]].Call > reader.Call-delay })
 		if n == 0 || !r.external {
 			continue
 		}
 		writer := h.txns[candidates[n-1]]
 		older := r.writer < 0 || h.txns[r.writer].Return < writer.Call
-		ample := writer.Return <= reader.Call-isolatedDelayMin
+		ample := writer.Return <= reader.Call-delay
 		disturbed := slices.ContainsFunc(faults, func(p faultPeriod) bool { return p.from <= reader.Return && p.to >= writer.Call })
 		if writer.Node != reader.Node && older && ample && !disturbed {
 			misses = append(misses, txnMiss{r, candidates[n-1]})

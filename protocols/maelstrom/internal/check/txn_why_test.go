@@ -87,6 +87,12 @@ func TestTransactionWarningsCiteTheirCause(t *testing.T) {
 			return []int{request, s.reply(request, response)}
 		}},
 		{name: "no replication", kind: "writes not replicated", severity: warning, hint: "No node ever", tell: func(s *story) []int {
+			return unreplicated(s, 10, 0)
+		}},
+		{name: "useless messages", kind: "writes not replicated", severity: warning, hint: "own state", tell: func(s *story) []int {
+			s.fault("partition", "n0")
+			s.fault("heal", "n0")
+			s.tell("n0", "n1", `{"type":"replicate"}`)
 			return unreplicated(s, 10, 2*time.Second)
 		}},
 		{name: "all time out", kind: "nothing to check", severity: trace.NotChecked, hint: "Raise", tell: func(s *story) []int {
@@ -98,8 +104,11 @@ func TestTransactionWarningsCiteTheirCause(t *testing.T) {
 
 func TestNodesAreNotCalledIsolatedWithoutAmpleOpportunity(t *testing.T) {
 	for name, tell := range map[string]func(*story){
-		"few reads":   func(s *story) { unreplicated(s, 9, 2*time.Second) },
-		"quick reads": func(s *story) { unreplicated(s, 20, 500*time.Millisecond) },
+		"few reads": func(s *story) { unreplicated(s, 9, 2*time.Second) },
+		"quick reads": func(s *story) {
+			s.send("n0", "n1", `{"type":"replicate"}`)
+			unreplicated(s, 20, 500*time.Millisecond)
+		},
 		"a partition": func(s *story) {
 			s.fault("partition", "n0")
 			s.drop(s.send("n0", "n1", `{"type":"replicate"}`))
