@@ -2,7 +2,7 @@ package check
 
 import (
 	"bytes"
-	"slices"
+	"maps"
 	"strconv"
 
 	"quorumlab/protocols/maelstrom/internal/trace"
@@ -23,24 +23,39 @@ type carriers map[bodyField]bool
 
 // A fieldSample is what the first messages show about a field.
 type fieldSample struct {
-	foreign bool           // it held a number that no client had written yet
-	own     map[int64]bool // the values that it held when their first node, or a service, sent it
+	foreign bool // it held a number that its sender can't have had as a value; the other fields then mean nothing
+	list    bool // it held several numbers in one message
+
+	// values has the numbers that it held. An entry is true if the field was once the first to take that number to a host.
+	values map[int64]bool
 }
 
-// findCarriers takes the field in which nodes send most of their own clients' values, and those that have its name or more than half
-// as many. A field that ever holds a number before a client writes it is not a carrier.
+// bringsNews reports whether most of a field's values were new to some receiver. A counter that lags behind the values brings none.
+func (f *fieldSample) bringsNews() bool {
+	news := 0
+	for _, first := range f.values {
+		if first {
+			news++
+		}
+	}
+	return 2*news > len(f.values)
+}
+
+// findCarriers takes the fields that bring hosts new values, the lists that hold at least half as many values, such as those of
+// anti-entropy, and all fields with the same names. It takes no field that is foreign.
 func (s *set) findCarriers() carriers {
 	samples := s.sampleFields()
+	fewest := min(2, (len(s.elements)+1)/2) // a constant can match one value
 	most := 0
 	for _, sample := range samples {
-		most = max(most, len(sample.own))
-	}
-	if most < min(2, (len(s.elements)+1)/2) {
-		return nil // a constant can match one value
+		most = max(most, len(sample.values))
 	}
 	names := map[string]bool{}
 	for field, sample := range samples {
-		names[field.name] = names[field.name] || 2*len(sample.own) > most
+		wide := 2*len(sample.values) >= most
+		if len(sample.values) >= fewest && (sample.bringsNews() || sample.list && wide) {
+			names[field.name] = true
+		}
 	}
 	found := carriers{}
 	for field := range samples {
@@ -51,40 +66,63 @@ func (s *set) findCarriers() carriers {
 	return found
 }
 
-// sampleFields returns the fields that hold only written values.
+// A sampler reads the messages of a run in order.
+type sampler struct {
+	requests map[int64]*trace.Message // the client's, by value, if it was delivered
+	fields   map[bodyField]*fieldSample
+	told     map[hostNumber]int // the ID of the first message that had a number for a host, whatever its fate
+	skipped  bool               // some bytes went unread, so told is incomplete
+}
+
+type hostNumber struct {
+	host   string
+	number int64
+}
+
+// sampleFields returns the fields that are not foreign.
 func (s *set) sampleFields() map[bodyField]*fieldSample {
-	requests := map[int64]*trace.Message{}
+	r := sampler{requests: map[int64]*trace.Message{}, fields: map[bodyField]*fieldSample{}, told: map[hostNumber]int{}}
 	for _, e := range s.elements {
-		if n, ok := trace.Int(e.write.In[s.value]); ok && e.write.Request != 0 {
-			requests[n] = s.run.Message(e.write.Request)
+		n, isInt := trace.Int(e.write.In[s.value])
+		if isInt && e.write.Request != 0 && s.run.Message(e.write.Request).Fate == trace.Delivered {
+			r.requests[n] = s.run.Message(e.write.Request)
+			r.told[hostNumber{e.write.Node, n}] = e.write.Request
 		}
 	}
-	samples := map[bodyField]*fieldSample{}
-	read := map[string]int{}
+	read := map[string]int{} // bytes, by type
 	for m := range internalMessages(s.run, 0) {
-		if read[m.Type] > sampleBytes {
+		r.skipped = r.skipped || m.Clipped || read[m.Type] > sampleBytes
+		if read[m.Type] <= sampleBytes {
+			read[m.Type] += len(m.Body)
+			r.read(m)
+		}
+	}
+	maps.DeleteFunc(r.fields, func(_ bodyField, sample *fieldSample) bool { return sample.foreign })
+	return r.fields
+}
+
+func (r *sampler) read(m *trace.Message) {
+	var previous *fieldSample
+	for at, n := range numbers(m.Body) {
+		sample := r.fields[bodyField{m.Type, string(at.name), at.key}]
+		if sample == nil {
+			sample = &fieldSample{values: map[int64]bool{}}
+			r.fields[bodyField{m.Type, string(at.name), at.key}] = sample
+		}
+		sample.list = sample.list || sample == previous
+		previous = sample
+		written := r.requests[n] != nil && r.requests[n].Landed <= m.Sent
+		senderKnows := r.skipped || r.told[hostNumber{m.From, n}] != 0
+		sample.foreign = sample.foreign || !written || !senderKnows
+		if sample.foreign {
 			continue
 		}
-		read[m.Type] += len(m.Body)
-		for at, n := range numbers(m.Body) {
-			sample := samples[bodyField{m.Type, string(at.name), at.key}]
-			if sample == nil {
-				sample = &fieldSample{own: map[int64]bool{}}
-				samples[bodyField{m.Type, string(at.name), at.key}] = sample
-			}
-			if request := requests[n]; request == nil || request.Fate != trace.Delivered || request.Landed > m.Sent {
-				sample.foreign = true
-			} else if request.To == m.From || slices.Contains(s.run.Services, m.From) {
-				sample.own[n] = true
-			}
+		receiver := hostNumber{m.To, n}
+		if r.told[receiver] == 0 {
+			r.told[receiver] = m.ID
 		}
+		sample.values[n] = sample.values[n] || r.told[receiver] == m.ID
 	}
-	for field, sample := range samples {
-		if sample.foreign {
-			delete(samples, field)
-		}
-	}
-	return samples
 }
 
 // carries reports whether a message has a value in one of the fields.

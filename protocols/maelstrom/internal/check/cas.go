@@ -74,11 +74,15 @@ func (c *wrongCounter) casOfAdd(index int, add *trace.Op, attempts []casAttempt)
 	switch {
 	case len(applied) == 0 && len(rejected) > 0:
 		last := rejected[len(rejected)-1]
+		fails := sent(last.response.ID, "The cas fails, because %s holds %s.", last.key, shorten(last.held()))
+		if last.held() == last.from {
+			fails.Text = fmt.Sprintf("The cas fails, because %s compares with a stale value.", last.key.service)
+		}
 		return explanation{
 			fmt.Sprintf("%s acknowledged an addition although its cas failed. After a failed cas, read again and retry until one succeeds.", add.Node),
 			[]trace.Citation{
 				sent(last.request.ID, "%s tries to add %d with a cas from %s to %s.", add.Node, delta(add), last.from, last.value),
-				sent(last.response.ID, "The cas fails, because %s holds %s.", last.key, shorten(last.held())),
+				fails,
 				sent(add.Response, "%s acknowledges the addition of %d, which no successful cas applies.", add.Node, delta(add)),
 			},
 		}

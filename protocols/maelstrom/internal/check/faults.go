@@ -59,7 +59,7 @@ func whyLost(run *trace.Run, m *trace.Message) string {
 		}
 		break
 	}
-	return fmt.Sprintf("in a partition that cuts the link from %s to %s", m.From, m.To)
+	return fmt.Sprintf("on the cut link from %s to %s", m.From, m.To)
 }
 
 // wasLost reports whether a fault dropped a message.

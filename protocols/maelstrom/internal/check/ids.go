@@ -47,12 +47,12 @@ func whyDuplicate(run *trace.Run, first, second *trace.Op) explanation {
 	gap := showTime(sentAt(run, b) - sentAt(run, a))
 	e := explanation{citations: []trace.Citation{
 		sent(a.ID, "%s returns the ID %s to %s.", first.Node, id, first.Client),
-		sent(b.ID, "%s returns the same ID, %s, to %s %s later.", second.Node, id, second.Client, gap),
+		sent(b.ID, "%s later, %s returns the same ID, %s, to %s.", gap, second.Node, id, second.Client),
 	}}
-	restart := findFault(run, "restart", first.Node, a.Sent, b.Sent+1)
-	readA, readB := serviceReadOfID(run, first), serviceReadOfID(run, second)
+	kill := findFault(run, "crash", first.Node, a.Sent, b.Sent)
+	readA, readB := sharedServiceReads(run, first, second)
 	switch {
-	case readA != nil && readB != nil:
+	case readA != nil:
 		e.hint = fmt.Sprintf("Both requests read the same value from %s. A read reserves nothing: claim the ID with cas.", readA.From)
 		for _, m := range []*trace.Message{readA, readB} {
 			e.citations = append(e.citations, sent(m.ID, "%s reads %s from %s.", m.To, show(trace.Decode(m.Body)["value"]), m.From))
@@ -61,9 +61,9 @@ func whyDuplicate(run *trace.Run, first, second *trace.Op) explanation {
 		e.hint = "Both IDs equal the msg_id of their requests. Each client counts its own messages, so msg_id is not unique."
 	case first.Node != second.Node:
 		e.hint = "Two different nodes generated the same ID, so nothing in it tells the nodes apart. Include the node's own ID."
-	case restart != never:
+	case kill != never:
 		e.hint = fmt.Sprintf("%s was killed between the two responses. Its new process repeats the IDs of the old one.", first.Node)
-		e.citations[1] = sent(b.ID, "%s, killed and then restarted at %s, returns the ID %s again.", first.Node, stepTime(run, restart), id)
+		e.citations = append(e.citations, citeRestart(run, first.Node, kill))
 	case run.Message(second.Request).Landed <= a.Sent:
 		e.hint = fmt.Sprintf("%s was handling both requests at once. Check that taking the next ID is atomic.", first.Node)
 	default:
@@ -74,18 +74,32 @@ func whyDuplicate(run *trace.Run, first, second *trace.Op) explanation {
 
 func isMessageID(op *trace.Op) bool { return trace.JSON(op.Out["id"]) == trace.JSON(op.In["msg_id"]) }
 
-// serviceReadOfID returns a service's response to a read that the node made during an operation, if its value is the operation's
-// ID or one less. Otherwise it returns nil.
-func serviceReadOfID(run *trace.Run, op *trace.Op) *trace.Message {
-	id, isInt := trace.Int(op.Out["id"])
-	for i := op.Response - 1; isInt && i > op.Request; i-- {
-		m := run.Message(i)
+// sharedServiceReads returns a response of a service during each of two operations, if both have the operations' ID, or both have
+// the number before it. Otherwise it returns nil.
+func sharedServiceReads(run *trace.Run, first, second *trace.Op) (a, b *trace.Message) {
+	id, isInt := trace.Int(first.Out["id"])
+	if !isInt {
+		return nil, nil
+	}
+	for _, value := range []int64{id, id - 1} {
+		as, bs := serviceReads(run, first, value), serviceReads(run, second, value)
+		if len(as) > 0 && len(bs) > 0 && as[0] != bs[len(bs)-1] {
+			return as[0], bs[len(bs)-1]
+		}
+	}
+	return nil, nil
+}
+
+// serviceReads returns the responses with a value that services sent to a node during an operation.
+func serviceReads(run *trace.Run, op *trace.Op, value int64) (reads []*trace.Message) {
+	for id := op.Request; id < op.Response; id++ {
+		m := run.Message(id)
 		if m.To != op.Node || m.Type != "read_ok" || !slices.Contains(run.Services, m.From) {
 			continue
 		}
-		if value, ok := trace.Int(trace.Decode(m.Body)["value"]); ok && (value == id || value == id-1) {
-			return m
+		if n, ok := trace.Int(trace.Decode(m.Body)["value"]); ok && n == value {
+			reads = append(reads, m)
 		}
 	}
-	return nil
+	return reads
 }

@@ -10,12 +10,23 @@ import (
 // followedMax is how many lost values are traced in search of one with a clear cause.
 const followedMax = 4
 
-// lostValue reports the earliest lost value whose cause the messages show, or else the earliest.
+// candidates returns the lost values to trace, the clearest first: one that vanished from a node's own reads, and then the earliest.
+func candidates(lost []*element) []*element {
+	earliest := lost[:min(len(lost), followedMax)]
+	for _, e := range lost {
+		if slices.ContainsFunc(e.lacking, func(read *trace.Op) bool { return e.readAt[read.Node] }) {
+			return append([]*element{e}, earliest...)
+		}
+	}
+	return earliest
+}
+
+// lostValue reports the first candidate whose cause the messages show, or else the earliest lost value.
 func (s *set) lostValue(lost []*element) trace.Finding {
 	e := lost[0]
 	read, why := e.lacking[0], explanation{}
 	c := s.findCarriers()
-	for _, candidate := range lost[:min(len(lost), followedMax)] {
+	for _, candidate := range candidates(lost) {
 		if at, cause := s.whyLostValue(candidate, c); at != nil {
 			e, read, why = candidate, at, cause
 			break
@@ -54,9 +65,13 @@ func (s *set) whyLostValue(e *element, c carriers) (*trace.Op, explanation) {
 	if p == nil {
 		return nil, explanation{}
 	}
-	causes := []func(*trace.Op) explanation{p.retyped, p.overwrittenInService, p.killed, p.dropped, p.notStored}
-	if p.complete() {
-		causes = append(causes, p.late, p.notRetried, p.notForwarded, p.neighborSilent, p.notRelayed)
+	causes := []func(*trace.Op) explanation{p.retyped, p.overwrittenInService, p.staleInService, p.killed, p.dropped, p.notStored}
+	complete := p.complete()
+	if complete {
+		causes = append(causes, p.late, p.notRetried, p.notForwarded)
+	}
+	if complete && len(p.keys) == 0 {
+		causes = append(causes, p.neighborSilent, p.notRelayed)
 	}
 	for _, cause := range causes {
 		for _, read := range e.lacking {
@@ -76,35 +91,6 @@ func (p *spread) retyped(read *trace.Op) explanation {
 	for _, text := range []string{`"` + p.text + `"`, p.text + ".0"} {
 		if p.has(read, text) {
 			return explanation{hint: fmt.Sprintf("%s returns %s where the client wrote %s. Keep each value's JSON type.", read.Node, text, p.text)}
-		}
-	}
-	return explanation{}
-}
-
-// overwrittenInService finds a key that held the value and was last written without it.
-func (p *spread) overwrittenInService(read *trace.Op) explanation {
-	stored := slices.ContainsFunc(p.run.Services, func(service string) bool { return p.first[service] != nil })
-	if !stored || read != p.lacking[0] { // the answer is the same for every read
-		return explanation{}
-	}
-	holds := func(call *serviceCall) bool {
-		return mentions([]byte(call.value+"}"), func(n int64) bool { return n == p.number })
-	}
-	for _, key := range serviceKeys(p.run) {
-		last := len(key.writes) - 1
-		for last >= 0 && !holds(key.writes[last]) {
-			last--
-		}
-		if last < 0 || last == len(key.writes)-1 || !p.carriers.carries(key.writes[last].request, p.number) {
-			continue
-		}
-		with, without := key.writes[last].request, key.writes[last+1].request
-		return explanation{
-			fmt.Sprintf("%s overwrote the key that held %s. Read, merge and update it with cas, and retry if the cas fails.", without.From, p.text),
-			[]trace.Citation{
-				landed(with.ID, "%s stores a value with %s in %s.", with.From, p.text, key),
-				landed(without.ID, "%s overwrites it with a value that lacks %s.", without.From, p.text),
-			},
 		}
 	}
 	return explanation{}
@@ -133,6 +119,9 @@ func (p *spread) killed(read *trace.Op) explanation {
 
 // dropped finds an earlier read at the same node that had the value.
 func (p *spread) dropped(read *trace.Op) explanation {
+	if !p.readAt[read.Node] {
+		return explanation{}
+	}
 	with, without := p.lastSighting(read)
 	if with == nil {
 		return explanation{}
@@ -166,7 +155,8 @@ func (p *spread) notStored(read *trace.Op) explanation {
 	hint := fmt.Sprintf("%s received %s, but none of its reads returns it. ", read.Node, p.text)
 	receipt := p.first[read.Node]
 	if receipt == p.request {
-		return explanation{hint: hint + fmt.Sprintf("Check that the %s handler stores the value where read finds it.", p.set.write)}
+		hint += fmt.Sprintf("Check that the %s handler stores the value where read finds it, and that nothing replaces the set.", p.set.write)
+		return explanation{hint: hint}
 	}
 	hint += fmt.Sprintf("Check that the handler of %s adds every value to the set, and that nothing replaces the set.", showType(receipt))
 	return explanation{hint, []trace.Citation{p.citeReceipt(receipt)}}

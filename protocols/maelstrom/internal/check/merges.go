@@ -1,7 +1,9 @@
 package check
 
 import (
+	"maps"
 	"slices"
+	"strings"
 
 	"quorumlab/protocols/internal/recording"
 	"quorumlab/protocols/maelstrom/internal/trace"
@@ -75,51 +77,80 @@ func (c *wrongCounter) peakTotal(node string) (peak int64, highest, last *trace.
 	return peak, highest, last
 }
 
-// totalsMerged finds that the read is what results if each node keeps one number, and takes the maximum with those it receives.
+// A maxCounter is a node that keeps one number, and merges it with another node's by taking the maximum.
+type maxCounter struct {
+	count int64
+	known map[string]int64 // the sum of each node's additions that a correct node would know of; copied before it changes
+}
+
+func (m maxCounter) add(node string, delta int64) maxCounter {
+	known := map[string]int64{}
+	maps.Copy(known, m.known)
+	known[node] += delta
+	return maxCounter{m.count + delta, known}
+}
+
+// merge also returns the count that a correct node would have.
+func (m maxCounter) merge(other maxCounter) (merged maxCounter, right int64) {
+	merged = maxCounter{max(m.count, other.count), map[string]int64{}}
+	maps.Copy(merged.known, m.known)
+	for node, sum := range other.known {
+		merged.known[node] = max(merged.known[node], sum)
+	}
+	for _, sum := range merged.known {
+		right += sum
+	}
+	return merged, right
+}
+
+// totalsMerged replays the run with a maxCounter for each node, and finds that this gives the read.
 func (c *wrongCounter) totalsMerged() explanation {
 	deltas := map[int]int64{}
 	for _, add := range c.adds {
 		deltas[add.Request] = delta(add)
 	}
 	var e explanation
-	counts := map[string]int64{}
-	unshared := map[string]int64{} // what a node has added since it last sent its count
-	carried := map[int]int64{}     // the counts in messages that are in flight
+	nodes := map[string]maxCounter{}
+	inFlight := map[int]maxCounter{}
 	messages := c.run.Messages
 	for i, step := range c.run.Steps[:c.departure(c.read)+1] {
-		count, isCount := carried[step.Message]
-		delete(carried, step.Message)
-		if own := counts[step.Host]; step.Kind == recording.Receive && isCount {
-			if unshared[step.Host] != 0 && count >= own && e.hint == "" {
-				e = mergedTotals(c.run.Message(step.Message), own, count, unshared[step.Host])
+		own := nodes[step.Host]
+		if received, ok := inFlight[step.Message]; ok && e.hint != "" {
+			nodes[step.Host] = maxCounter{count: max(own.count, received.count)}
+		} else if ok {
+			merged, right := own.merge(received)
+			if merged.count < right {
+				e = mergedTotals(c.run.Message(step.Message), own.count, received.count, right)
 			}
-			counts[step.Host] = max(own, count)
-		} else if step.Kind == recording.Receive {
-			counts[step.Host] += deltas[step.Message]
-			unshared[step.Host] += deltas[step.Message]
+			nodes[step.Host] = merged
+		} else if d := deltas[step.Message]; d != 0 && step.Kind == recording.Receive {
+			nodes[step.Host] = own.add(step.Host, d)
 		}
+		delete(inFlight, step.Message)
 		for ; len(messages) > 0 && messages[0].Sent == i; messages = messages[1:] {
-			m := &messages[0]
-			if slices.Contains(c.run.Nodes, m.To) && slices.Contains(c.run.Nodes, m.From) &&
-				mentions(m.Body, func(n int64) bool { return n == counts[m.From] }) {
-				carried[m.ID] = counts[m.From]
-				unshared[m.From] = 0
+			m, sender := &messages[0], nodes[messages[0].From]
+			arrives := m.Fate == trace.Delivered && namesNode(m.From) && namesNode(m.To)
+			if arrives && mentions(m.Body, func(n int64) bool { return n == sender.count }) {
+				inFlight[m.ID] = sender
 			}
 		}
 	}
-	if counts[c.read.Node] != c.value {
+	if nodes[c.read.Node].count != c.value {
 		return explanation{}
 	}
 	return e
 }
 
-func mergedTotals(m *trace.Message, own, received, unshared int64) explanation {
+func namesNode(host string) bool { return strings.HasPrefix(host, "n") }
+
+func mergedTotals(m *trace.Message, own, received, right int64) explanation {
 	return explanation{
 		"The read is exactly what results if each node keeps one total and merges with max, which discards concurrent additions. " +
 			"Keep a separate count for each node.",
 		[]trace.Citation{
 			sent(m.ID, "%s sends its total, %d, to %s.", m.From, received, m.To),
-			landed(m.ID, "%s's total is %d, with %d that %s has not seen. The maximum, %d, drops that.", m.To, own, unshared, m.From, received),
+			landed(m.ID, "%s's own total is %d. The two nodes' additions sum to %d, but the maximum of their totals is %d.",
+				m.To, own, right, max(own, received)),
 		},
 	}
 }

@@ -9,8 +9,16 @@ import (
 
 // The methods in this file find updates of a counter that were lost in a service.
 
-// overwritten finds the first write that replaced a value which its sender had not seen.
+// overwritten finds the first write that replaced a value which its sender had not seen. It prefers writes that certainly took effect.
 func (c *wrongCounter) overwritten() explanation {
+	certain := func(write *serviceCall) bool { return !write.maybeIgnored && !write.current.maybeIgnored }
+	if why := c.firstOverwrite(certain); why.hint != "" {
+		return why
+	}
+	return c.firstOverwrite(func(*serviceCall) bool { return true })
+}
+
+func (c *wrongCounter) firstOverwrite(considered func(write *serviceCall) bool) explanation {
 	var found explanation
 	earliest := len(c.run.Steps)
 	for _, key := range c.keys {
@@ -20,6 +28,9 @@ func (c *wrongCounter) overwritten() explanation {
 		for _, write := range key.writes {
 			if write.request.Landed > earliest {
 				break
+			}
+			if write.request.Type != "write" || write.current == nil || !considered(write) {
+				continue
 			}
 			if why := c.overwrites(key, write); why.hint != "" {
 				found, earliest = why, write.request.Landed
@@ -32,7 +43,7 @@ func (c *wrongCounter) overwritten() explanation {
 // overwrites explains a write if it loses the update before it.
 func (c *wrongCounter) overwrites(key *serviceKey, write *serviceCall) explanation {
 	victim := write.current
-	if write.request.Type != "write" || victim == nil || !differ(victim.held(), victim.value) {
+	if !differ(victim.held(), victim.value) {
 		return explanation{}
 	}
 	node, lost, value := write.node(), shorten(victim.value), shorten(write.value)
@@ -45,16 +56,18 @@ func (c *wrongCounter) overwrites(key *serviceKey, write *serviceCall) explanati
 		if basis.request.Landed > victim.request.Landed {
 			e.hint = fmt.Sprintf("%s returned a stale value, and the write based on it erased an update. Use cas, and retry when it fails.", key.service)
 		}
-		e.citations = append(e.citations,
-			sent(basis.response.ID, "%s reads %s from %s.", node, shorten(basis.value), key),
-			landed(write.request.ID, "%s writes %s, based on its read of %s. This overwrites the %s that the read did not see.",
-				node, value, shorten(basis.value), lost))
+		reads := sent(basis.response.ID, "%s reads %s from %s.", node, shorten(basis.value), key)
+		if basis.value == absent {
+			reads.Text = fmt.Sprintf("%s reads %s, and is told that it does not exist.", node, key)
+		}
+		e.citations = append(e.citations, reads,
+			landed(write.request.ID, "%s writes %s, based on its read. This overwrites the %s, which that read did not see.", node, value, lost))
 		return e
 	}
 	kill := findFault(c.run, "crash", node, victim.request.Sent, write.request.Sent)
-	if victim.node() == node && kill == never || slices.ContainsFunc(recentReads(key, write), func(read *serviceCall) bool {
-		return read.value == victim.value
-	}) {
+	remembers := victim.node() == node && kill == never
+	hasRead := slices.ContainsFunc(recentReads(key, write), func(read *serviceCall) bool { return read.value == victim.value })
+	if remembers || hasRead {
 		return explanation{}
 	}
 	e.hint = fmt.Sprintf("%s overwrote a value that it had not read. Update a shared key with cas, or give each node its own key.", node)
@@ -106,21 +119,25 @@ func (c *wrongCounter) basis(key *serviceKey, write *serviceCall) *serviceCall {
 	return nil
 }
 
-// reordered finds a key whose last two writes arrived in the opposite order from that in which one node sent them.
+// reordered finds a key whose last write overwrote one that its node had sent later.
 func (c *wrongCounter) reordered() explanation {
 	for _, key := range c.keys {
-		if len(key.writes) < 2 || len(key.reads) == 0 {
+		if len(key.writes) == 0 || len(key.reads) == 0 {
 			continue
 		}
 		older := key.writes[len(key.writes)-1]
-		newer := older.current
-		overtaken := older.node() == newer.node() && older.request.ID < newer.request.ID
-		if overtaken && older.request.Type == "write" && differ(older.value, newer.value) {
+		newer := older
+		for _, write := range key.writes {
+			if write.node() == older.node() && write.request.ID > newer.request.ID {
+				newer = write
+			}
+		}
+		if older.request.Type == "write" && differ(older.value, newer.value) {
 			return explanation{
 				fmt.Sprintf("%s had two writes of one key in flight, and the older arrived last. Wait for each write, or use cas.", older.node()),
 				[]trace.Citation{
 					sent(older.request.ID, "%s sends a write of %s to %s.", older.node(), shorten(older.value), key),
-					landed(newer.request.ID, "Its next write, of %s, arrives first.", shorten(newer.value)),
+					landed(newer.request.ID, "A later write, of %s, arrives first.", shorten(newer.value)),
 					landed(older.request.ID, "The write of %s arrives, and overwrites the newer value.", shorten(older.value)),
 				},
 			}

@@ -15,16 +15,16 @@ func (c *wrongCounter) forgottenInKill() explanation {
 		own = append(own, effective(c.arrivedBy(node, ownKill))...)
 	}
 	const advice = "A restarted node must recover its count, from storage or from other nodes."
-	if c.lacksExactly(own) {
-		return explanation{
-			fmt.Sprintf("The read lacks exactly the additions from before %s was killed. %s", c.read.Node, advice),
-			[]trace.Citation{citeAdd(own[0]), citeRestart(c.run, c.read.Node, ownKill)},
-		}
-	}
 	if c.lacksExactly(all) {
 		return explanation{
 			"The read lacks exactly the additions that nodes acknowledged before they were killed. " + advice,
 			[]trace.Citation{citeAdd(all[0]), citeRestart(c.run, all[0].Node, c.lastKill(all[0].Node))},
+		}
+	}
+	if c.lacksExactly(own) {
+		return explanation{
+			fmt.Sprintf("The read lacks exactly the additions from before %s was killed. %s", c.read.Node, advice),
+			[]trace.Citation{citeAdd(own[0]), citeRestart(c.run, c.read.Node, ownKill)},
 		}
 	}
 	return explanation{}

@@ -8,8 +8,10 @@ import (
 	"quorumlab/protocols/maelstrom/internal/trace"
 )
 
-// absent is the value of a key that does not exist.
-const absent = "nothing"
+const (
+	absent      = "nothing" // the value of a key that does not exist
+	seqKVStates = 32        // how many states seq-kv remembers
+)
 
 // A serviceCall is a read, write or cas that a key-value service answered.
 type serviceCall struct {
@@ -18,6 +20,10 @@ type serviceCall struct {
 	value   string       // the JSON that a read returned, or that a write or cas tried to store
 	from    string       // the JSON that a cas expected
 	current *serviceCall // the last write or cas that had succeeded when the request arrived, or nil
+
+	// maybeIgnored marks a write to seq-kv of a value that the key had a little earlier. seq-kv can apply it to that old state, where
+	// it changes nothing, and the response is the same.
+	maybeIgnored bool
 }
 
 func (c *serviceCall) node() string { return c.request.From }
@@ -70,7 +76,12 @@ func (k *serviceKey) add(call *serviceCall) {
 	switch {
 	case call.request.Type == "read":
 		k.reads = append(k.reads, call)
+	case call.response.Type == "cas_ok" && call.from == call.value && call.current != nil:
+		// It changed nothing, and seq-kv may have compared with an old value.
 	case call.response.Type != "error":
+		recent := k.writes[max(0, len(k.writes)-seqKVStates):]
+		call.maybeIgnored = k.service == trace.SeqKV && call.request.Type == "write" && call.value != call.held() &&
+			slices.ContainsFunc(recent, func(write *serviceCall) bool { return write.value == call.value })
 		k.writes = append(k.writes, call)
 	case call.request.Type == "cas":
 		k.rejected = append(k.rejected, call)

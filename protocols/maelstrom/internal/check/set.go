@@ -20,8 +20,9 @@ type element struct {
 	write *trace.Op
 	text  string // the value's JSON
 
-	known     time.Duration // when it was acknowledged or first read, whichever is earlier, or trace.Never
-	firstRead *trace.Op     // the read that returned it first, or nil
+	known     time.Duration   // when it was acknowledged or first read, whichever is earlier, or trace.Never
+	firstRead *trace.Op       // the read that returned it first, or nil
+	readAt    map[string]bool // the nodes whose reads returned it
 
 	// The last reads to begin that have and lack it, as indexes of set.reads, or never. Only reads that returned after the write's
 	// call count.
@@ -66,7 +67,10 @@ func noFinalRead() trace.Finding {
 func newSet(run *trace.Run, terms setTerms) *set {
 	s := &set{setTerms: terms, run: run, reads: succeeded(run, "read"), byText: map[string]*element{}}
 	for _, op := range opsWhere(run, func(op *trace.Op) bool { return op.Type() == terms.write }) {
-		e := &element{write: op, text: trace.JSON(op.In[terms.value]), known: trace.Never, lastPresent: never, lastAbsent: never}
+		e := &element{
+			write: op, text: trace.JSON(op.In[terms.value]), readAt: map[string]bool{},
+			known: trace.Never, lastPresent: never, lastAbsent: never,
+		}
 		if op.Outcome == trace.OK {
 			e.known = op.Return
 		}
@@ -103,6 +107,7 @@ func (s *set) observe(i int) {
 			continue
 		}
 		e.lastPresent = i
+		e.readAt[read.Node] = true
 		e.known = min(e.known, read.Return)
 		if e.firstRead == nil || read.Return < e.firstRead.Return {
 			e.firstRead = read

@@ -21,6 +21,8 @@ type spread struct {
 	copies []*trace.Message
 	// clipped says that a message which could have been among the copies was cut short.
 	clipped bool
+
+	keys []*serviceKey // of all services, if the value reached one
 }
 
 // follow traces a value through the messages. It returns nil if that is impossible, as in a history without messages.
@@ -48,6 +50,9 @@ func (s *set) follow(e *element, c carriers) *spread {
 		if m.Fate == trace.Delivered && !p.had(m.To, m.Landed) {
 			p.first[m.To] = m
 		}
+	}
+	if slices.ContainsFunc(s.run.Services, func(service string) bool { return p.first[service] != nil }) {
+		p.keys = serviceKeys(s.run)
 	}
 	return p
 }

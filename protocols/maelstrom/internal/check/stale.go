@@ -10,7 +10,7 @@ import (
 func (c *wrongCounter) onlyStale() explanation {
 	var missed int64
 	for _, key := range c.keys {
-		if read := c.staleRead(key); read != nil {
+		if read := staleRead(c.run, key, c.read); read != nil {
 			change, _ := increase(read.value, read.held())
 			missed += change
 		}
@@ -24,17 +24,12 @@ func (c *wrongCounter) onlyStale() explanation {
 // stale finds a stale read of a service behind the final read.
 func (c *wrongCounter) stale() explanation {
 	for _, key := range c.keys {
-		read := c.staleRead(key)
+		read := staleRead(c.run, key, c.read)
 		if read == nil {
 			continue
 		}
-		hint := "seq-kv can return an old value to a node that has not written since. " +
-			"Write a new value to any key before reading, or confirm the value with a cas."
-		if key.service == trace.LWWKV {
-			hint = "lww-kv has replicas that never merge, so a read can miss any write. Keep the counter in seq-kv or lin-kv."
-		}
 		write := read.current
-		return explanation{hint, []trace.Citation{
+		return explanation{staleHint(key), []trace.Citation{
 			landed(write.request.ID, "%s sets %s to %s.", write.node(), key, shorten(write.value)),
 			sent(read.response.ID, "%s later, %s reads that key and gets %s: a stale read.",
 				showTime(sentAt(c.run, read.response)-sentAt(c.run, write.response)), read.node(), shorten(read.value)),
@@ -43,15 +38,25 @@ func (c *wrongCounter) stale() explanation {
 	return explanation{}
 }
 
-// staleRead returns a stale read of a key that the node made for its final read, or as its last before that. Otherwise it returns nil.
-func (c *wrongCounter) staleRead(key *serviceKey) *serviceCall {
+func staleHint(key *serviceKey) string {
+	if key.service == trace.LWWKV {
+		return "lww-kv has replicas that never merge, so a read can miss any write. Use seq-kv or lin-kv."
+	}
+	return "seq-kv can return an old value to a node that has not written since. " +
+		"Write a new value to any key before reading, or confirm the value with a cas."
+}
+
+// staleRead returns a stale read of a key that a node made for a client's successful read, or as its last before that. Otherwise it
+// returns nil.
+func staleRead(run *trace.Run, key *serviceKey, op *trace.Op) *serviceCall {
+	arrival, departure := run.Message(op.Request).Landed, run.Message(op.Response).Sent
 	seen := false
 	for _, read := range slices.Backward(key.reads) {
-		received := read.response.Fate == trace.Delivered && read.response.Landed <= c.departure(c.read)
-		if read.node() != c.read.Node || !received {
+		received := read.response.Fate == trace.Delivered && read.response.Landed <= departure
+		if read.node() != op.Node || !received {
 			continue
 		}
-		if seen && read.request.Sent < c.arrival(c.read) {
+		if seen && read.request.Sent < arrival {
 			break
 		}
 		if read.current != nil && differ(read.value, read.held()) {

@@ -3,6 +3,7 @@ package check
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"quorumlab/protocols/maelstrom/internal/trace"
 )
@@ -34,7 +35,7 @@ func whyUnsuccessful(run *trace.Run, op *trace.Op) explanation {
 		return explanation{}
 	}
 	request := run.Message(op.Request)
-	asks := sent(op.Request, "%s sends a %s request to %s.", op.Client, op.Type(), op.Node)
+	asks := sent(op.Request, "%s sends its %s request to %s.", op.Client, op.Type(), op.Node)
 	switch request.Fate {
 	case trace.NodeDown:
 		lost := landed(op.Request, "The request is lost %s.", whyLost(run, request))
@@ -82,7 +83,7 @@ func whyTimedOut(run *trace.Run, op *trace.Op) explanation {
 	e := explanation{citations: []trace.Citation{silent}}
 	killed := findFault(run, "crash", op.Node, request.Landed, len(run.Steps))
 	if lost := lostWhileHandling(run, op); lost != nil {
-		e.hint = fmt.Sprintf("A message that %s sent for this request was lost, and the client never got a response.", op.Node)
+		e.hint = fmt.Sprintf("A message was lost while %s handled the request. Check whether it waits for the response forever.", op.Node)
 		e.citations = append(e.citations, citeLoss(run, lost))
 	} else if killed != never {
 		e.hint = fmt.Sprintf("%s had not responded when it was killed at %s.", op.Node, stepTime(run, killed))
@@ -93,6 +94,9 @@ func whyTimedOut(run *trace.Run, op *trace.Op) explanation {
 	return e
 }
 
+// causeWindow is how soon after a request a node's message is taken to belong to it, where causes are not known.
+const causeWindow = 100 * time.Millisecond
+
 // lostWhileHandling returns the first lost message that a request caused, directly or not, or nil.
 func lostWhileHandling(run *trace.Run, op *trace.Op) *trace.Message {
 	caused := map[int]bool{op.Request: true}
@@ -102,7 +106,8 @@ func lostWhileHandling(run *trace.Run, op *trace.Op) *trace.Message {
 		if m.ID == op.Response {
 			break
 		}
-		if !caused[m.Cause] {
+		follows := !run.Virtual && m.From == op.Node && sentAt(run, m) <= op.Call+causeWindow
+		if !caused[m.Cause] && !follows {
 			continue
 		}
 		if wasLost(m) {

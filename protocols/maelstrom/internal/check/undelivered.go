@@ -46,8 +46,12 @@ func (p *spread) notRetried(read *trace.Op) explanation {
 	e := explanation{hint: p.retryHint(losses, recovered)}
 	e.citations = append(e.citations, landed(last.ID, "%s for %s, from %s, is lost %s. None is sent after %s.",
 		which, last.To, last.From, whyLost(p.run, last), recovery))
-	for _, m := range losses[:min(len(losses), lossesCitedMax)-1] {
-		e.citations = append(e.citations, landed(m.ID, "%s's copy of %s for %s is lost %s.", m.From, p.text, m.To, whyLost(p.run, m)))
+	for i, m := range losses[:min(len(losses), lossesCitedMax)-1] {
+		loss := landed(m.ID, "%s's copy of %s for %s is lost %s.", m.From, p.text, m.To, whyLost(p.run, m))
+		if i > 0 && m.From == losses[0].From {
+			loss.Text = fmt.Sprintf("%s sends %s again, and that copy is lost too.", m.From, p.text)
+		}
+		e.citations = append(e.citations, loss)
 	}
 	if receipt := p.first[last.From]; receipt != p.request {
 		e.citations = append(e.citations, p.citeReceipt(receipt))

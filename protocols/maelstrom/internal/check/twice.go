@@ -1,0 +1,101 @@
+package check
+
+import (
+	"cmp"
+	"slices"
+
+	"quorumlab/protocols/maelstrom/internal/trace"
+)
+
+// countedTwice finds a read that counts more than all additions so far, and a repeated message before it.
+func (c *wrongCounter) countedTwice() explanation {
+	read, bound := c.firstExcess()
+	if read == nil {
+		return explanation{}
+	}
+	e := explanation{hint: "The count grows beyond what clients added, so something is counted more than once."}
+	e.citations = append(e.citations, sent(read.Response, "%s's read returns %s, although the additions so far cannot go beyond %d.",
+		read.Node, show(read.Out["value"]), bound))
+	if first, second := c.repeatedMessage(read); second != nil {
+		e.hint += " Make a repeated message harmless: give each addition an ID, or keep the highest total of each node."
+		e.citations = append(e.citations,
+			landed(first.ID, "%s receives %s from %s.", first.To, shorten(payload(first)), first.From),
+			landed(second.ID, "%s receives the same from %s again, with no new addition behind it.", second.To, second.From))
+		if response := lostResponse(c.run, first); response != nil {
+			e.citations = append(e.citations, landed(response.ID, "%s's response is lost %s.", first.To, whyLost(c.run, response)))
+		}
+	}
+	return e
+}
+
+// firstExcess returns the first read that is above the sum of all increments requested by then, or below that of all decrements,
+// and that sum. The read is nil if there is none.
+func (c *wrongCounter) firstExcess() (*trace.Op, int64) {
+	reads := succeeded(c.run, "read")
+	slices.SortStableFunc(reads, func(a, b *trace.Op) int { return cmp.Compare(a.Return, b.Return) })
+	var low, high int64
+	adds := c.adds
+	for _, read := range reads {
+		for ; len(adds) > 0 && adds[0].Call <= read.Return; adds = adds[1:] {
+			low += min(0, delta(adds[0]))
+			high += max(0, delta(adds[0]))
+		}
+		if value, _ := trace.Int(read.Out["value"]); value > high {
+			return read, high
+		} else if low < 0 && value < low {
+			return read, low
+		}
+	}
+	return nil, 0
+}
+
+// repeatedMessage returns two messages with the same count that a node received from one sender before a read, if that is more
+// than the sender had additions of that delta. Otherwise it returns nil.
+func (c *wrongCounter) repeatedMessage(read *trace.Op) (first, second *trace.Message) {
+	received := map[[2]string][]*trace.Message{}
+	for m := range internalMessages(c.run, 0) {
+		inTime := m.To == read.Node && m.Fate == trace.Delivered && m.Landed <= c.departure(read)
+		if !inTime || m.Clipped || !slices.Contains(c.run.Nodes, m.From) || !mentions(m.Body, func(n int64) bool { return n != 0 }) {
+			continue
+		}
+		key := [2]string{m.From, payload(m)}
+		same := append(received[key], m)
+		received[key] = same
+		if len(same) < 2 {
+			continue
+		}
+		reasons := 0
+		for _, add := range c.arrivedBy(m.From, m.Sent) {
+			if mentions(m.Body, func(n int64) bool { return n == delta(add) }) {
+				reasons++
+			}
+		}
+		if len(same) <= reasons {
+			continue
+		}
+		earlier := same[:len(same)-1]
+		if i := slices.IndexFunc(earlier, func(m *trace.Message) bool { return lostResponse(c.run, m) != nil }); i >= 0 {
+			return earlier[i], m
+		}
+		return earlier[len(earlier)-1], m
+	}
+	return nil, nil
+}
+
+// lostResponse returns the response to a delivered message if a fault dropped it, or nil.
+func lostResponse(run *trace.Run, request *trace.Message) *trace.Message {
+	for m := range internalMessages(run, request.Landed) {
+		if m.Request == request.ID && wasLost(m) {
+			return m
+		}
+	}
+	return nil
+}
+
+// payload returns the JSON of a body without its message IDs.
+func payload(m *trace.Message) string {
+	body := trace.Decode(m.Body)
+	delete(body, "msg_id")
+	delete(body, "in_reply_to")
+	return trace.JSON(body)
+}
