@@ -26,11 +26,17 @@ type tester struct {
 	reported time.Time
 }
 
+// A plan is what differs between the runs of a test.
+type plan struct {
+	seed                       uint64
+	timeLimit, nemesisInterval time.Duration
+}
+
 // An attempt is one run with its verdict.
 type attempt struct {
 	*trace.Run
-	timeLimit time.Duration
-	latency   *check.Latency
+	plan
+	latency *check.Latency
 
 	decisive *trace.Finding // why it failed or was not checked; nil if it passed
 	others   []trace.Finding
@@ -38,12 +44,14 @@ type attempt struct {
 
 func (a *attempt) failed() bool { return a.decisive != nil && a.decisive.Severity == trace.Failure }
 
+func (a *attempt) hitLimit() bool { return a.Stopped != nil && !a.failed() }
+
 // try runs one seed, and checks it. activity names it in the progress line.
-func (t *tester) try(ctx context.Context, activity string, seed uint64, timeLimit time.Duration) (*attempt, error) {
+func (t *tester) try(ctx context.Context, activity string, p plan) (*attempt, error) {
 	config := t.config
-	config.Seed, config.TimeLimit = seed, timeLimit
+	config.Seed, config.TimeLimit, config.NemesisInterval = p.seed, p.timeLimit, p.nemesisInterval
 	config.LogStderr, config.LogSend, config.LogReceive = t.LogStderr, t.LogNetSend, t.LogNetRecv
-	config.Progress = func(now time.Duration, messages int) { t.reportRun(activity, now, timeLimit, messages) }
+	config.Progress = func(now time.Duration, messages int) { t.reportRun(activity, now, p.timeLimit, messages) }
 	if t.module != nil {
 		config.Module = t.module
 	} else {
@@ -58,7 +66,7 @@ func (t *tester) try(ctx context.Context, activity string, seed uint64, timeLimi
 		return nil, err
 	}
 	t.messages += len(run.Messages)
-	a := &attempt{Run: run, timeLimit: timeLimit, decisive: run.Stopped}
+	a := &attempt{Run: run, plan: p, decisive: run.Stopped}
 	if run.Stopped == nil {
 		report := check.Run(run, check.Options{Model: t.model(), Availability: t.Availability})
 		a.latency = report.Latency

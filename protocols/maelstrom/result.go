@@ -96,7 +96,7 @@ func (t *tester) notesOn(s *summary, a *attempt, excerpt bool) (notes []string) 
 
 func (t *tester) repeat(a *attempt) string {
 	o := t.Options
-	o.Seed, o.TimeLimit = a.Seed, a.timeLimit
+	o.Seed, o.TimeLimit, o.NemesisInterval = a.seed, a.timeLimit, a.nemesisInterval
 	return o.commandLine()
 }
 

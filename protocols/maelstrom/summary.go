@@ -49,7 +49,7 @@ func (s *summary) add(a *attempt) {
 // that happened to check nothing does not.
 func interest(a *attempt) int {
 	switch {
-	case a.Stopped != nil:
+	case a.hitLimit():
 		return 3
 	case a.decisive != nil:
 		return 0

@@ -25,6 +25,8 @@ const (
 	rateMin    = 0.001
 	rateMax    = 100_000
 	secondsMax = 3000 // with its setup and final reads, a run has to fit in a recording's hour
+
+	nemesisIntervalMin = 10 * time.Millisecond
 )
 
 // validate returns the first problem of options that have their defaults filled in.
@@ -43,7 +45,7 @@ func (o *Options) validate() error {
 		within("--node-count", cmp.Or(o.NodeCount, len(o.Nodes), 1), 1, nodesMax),
 		within("--concurrency", cmp.Or(o.Concurrency, 1), 1, clientsMax),
 		within("--time-limit", o.TimeLimit.Seconds(), 0.001, secondsMax),
-		within("--nemesis-interval", o.NemesisInterval.Seconds(), 0.01, secondsMax),
+		within("--nemesis-interval", o.NemesisInterval.Seconds(), nemesisIntervalMin.Seconds(), secondsMax),
 		within("--latency", float64(o.Latency)/float64(time.Millisecond), 0, 60_000),
 		within("--key-count", o.KeyCount, 1, 10_000),
 		within("--max-txn-length", o.MaxTxnLength, 1, 1000),

@@ -93,7 +93,7 @@ func (r *testReport) text() string {
 	}
 	r.writeOthers(&b)
 	b.WriteString("\n")
-	if r.Operations > 0 {
+	if r.Finding == nil {
 		fmt.Fprintf(&b, "%d of %d operations succeeded, with %.2f messages between servers per operation.\n",
 			r.Succeeded, r.Operations, r.MessagesPerOp)
 	}

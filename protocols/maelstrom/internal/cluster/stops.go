@@ -21,9 +21,14 @@ const (
 
 func (w *world) exited(m *machine, how string) trace.Finding {
 	f := trace.Finding{Kind: "node exited", Text: m.name + " " + how, Detail: m.tail.String(), Evidence: w.lastReceived(m)}
-	f.Hint = "A node has to keep running until its standard input ends."
-	if first, _, _ := strings.Cut(f.Detail, "\n"); beginsPanic(first) {
-		f.Hint = "It printed: " + excerpt([]byte(first))
+	lines := strings.Split(f.Detail, "\n")
+	switch {
+	case beginsPanic(lines[0]):
+		f.Hint = "It printed: " + excerpt([]byte(lines[0]))
+	case f.Detail == "" || strings.HasSuffix(how, "status 0"):
+		f.Hint = "A node has to keep running until its standard input ends."
+	default:
+		f.Hint = "Its last line of standard error was: " + excerpt([]byte(lines[len(lines)-1]))
 	}
 	return f
 }

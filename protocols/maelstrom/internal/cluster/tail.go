@@ -26,7 +26,7 @@ func (t *tail) String() string {
 	if start < 0 {
 		start = max(0, len(t.lines)-tailLinesShown)
 	}
-	return strings.TrimSpace(strings.Join(t.lines[start:min(len(t.lines), start+tailLinesShown)], "\n"))
+	return strings.Trim(strings.Join(t.lines[start:min(len(t.lines), start+tailLinesShown)], "\n"), "\n")
 }
 
 // beginsPanic recognizes Go, Rust and Java. A Python traceback ends with its cause.
