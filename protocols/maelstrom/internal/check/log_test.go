@@ -22,7 +22,8 @@ type logGenerator struct {
 func (g *logGenerator) add(client int, in, out trace.Object, outcome trace.Outcome) {
 	at := time.Duration(10 * len(g.run.Ops))
 	g.run.Ops = append(g.run.Ops, trace.Op{
-		Client: fmt.Sprint("c", client+1), Node: "n0", Session: g.sessions[client], Call: at, Return: at + 5, In: in, Out: out, Outcome: outcome,
+		Client: fmt.Sprint("c", client+1), Node: "n0", Session: g.sessions[client], Call: at, Return: at + 5,
+		In: in, Out: out, Outcome: outcome,
 	})
 }
 

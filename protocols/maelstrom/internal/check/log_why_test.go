@@ -140,7 +140,8 @@ func TestWrongPollsCiteTheirCause(t *testing.T) {
 			s.appended("n0", 10, 3)
 			s.polled("n0", 0, "[3,10]")
 			commit := s.done("n0", `{"type":"commit_offsets","offsets":{"7":3}}`, `{"type":"commit_offsets_ok"}`)
-			request, response := s.do("n1", `{"type":"list_committed_offsets","keys":["7"]}`, `{"type":"list_committed_offsets_ok","offsets":{}}`)
+			request, response := s.do("n1", `{"type":"list_committed_offsets","keys":["7"]}`,
+				`{"type":"list_committed_offsets_ok","offsets":{}}`)
 			return []int{commit, request, response}
 		}},
 		{name: "no messages", kind: "nothing to check", severity: trace.NotChecked, hint: "Raise", tell: func(s *story) []int {

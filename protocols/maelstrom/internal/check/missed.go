@@ -97,7 +97,8 @@ func (w missedWrite) replication(run *trace.Run, write, read exchange) explanati
 		return explanation{}
 	}
 	alone := fmt.Sprintf("%s responded from its own state, without waiting for another node or a service.", to)
-	asked := landed(read.request.ID, "%s receives the %s request, and responds without waiting for a node or a service.", to, read.request.Type)
+	asked := landed(read.request.ID, "%s receives the %s request, and responds without waiting for a node or a service.",
+		to, read.request.Type)
 	if !nodesCommunicate(run) {
 		return because(silentNodesHint, asked)
 	}
@@ -113,7 +114,8 @@ func (w missedWrite) replication(run *trace.Run, write, read exchange) explanati
 		return because(why.hint+" "+alone, append(why.citations, asked)...)
 	}
 	if stored, ok := lastCall(storeCalls(run, w.writer, w.key), storeCall.changes); ok {
-		hint := fmt.Sprintf("%s stored %s in %s, but %s responded from its own memory, without asking %[3]s.", from, w.noun, stored.node(), to)
+		hint := fmt.Sprintf("%s stored %s in %s, but %s responded from its own memory, without asking %[3]s.",
+			from, w.noun, stored.node(), to)
 		return because(hint, stored.cite(), asked)
 	}
 	return because(alone, asked)

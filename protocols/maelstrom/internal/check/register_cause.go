@@ -88,7 +88,8 @@ func (v *registerViolation) overwritten(run *trace.Run, rival *registerOp) expla
 		between := m.Fate == trace.Delivered && m.Landed > first.response.Sent && m.Landed <= second.request.Landed
 		if between && m.Request == 0 {
 			hint := fmt.Sprintf("%s had the newer value, but returned to the older one after a late message from %s.", m.To, m.From)
-			return because(hint, landed(m.ID, "%s receives the older value %s in %s from %s.", m.To, shorten(c.seen), messageName(m), m.From))
+			return because(hint, landed(m.ID, "%s receives the older value %s in %s from %s.",
+				m.To, shorten(c.seen), messageName(m), m.From))
 		}
 	}
 	return explanation{}

@@ -42,7 +42,8 @@ func TestRegisterViolationsCiteTheirCause(t *testing.T) {
 		{name: "cache", kind: kind, hint: "without asking lin-kv", tell: func(s *story) []int {
 			old, cached := s.done("n0", kvWrite(7, 1), kvWriteOK), s.ask("n1", trace.LinKV, kvRead(7), kvReadOK(1))
 			write := s.call("n0", kvWrite(7, 2))
-			return append([]int{old, cached, s.ask("n0", trace.LinKV, kvWrite(7, 2), kvWriteOK), s.reply(write, kvWriteOK)}, staleRead(s)...)
+			stored := s.ask("n0", trace.LinKV, kvWrite(7, 2), kvWriteOK)
+			return append([]int{old, cached, stored, s.reply(write, kvWriteOK)}, staleRead(s)...)
 		}},
 		{name: "reads go back during a write", kind: kind, tell: func(s *story) []int {
 			old, write := s.done("n1", kvWrite(7, 1), kvWriteOK), s.call("n0", kvWrite(7, 2))

@@ -24,7 +24,8 @@ func (h *txnHistory) explainAbortedRead(r txnRead) trace.Finding {
 	writer, reader := h.txns[r.writer], h.txns[r.reader]
 	code := show(writer.Out["code"])
 	f := trace.Finding{Kind: "aborted read (G1a)"}
-	f.Text = fmt.Sprintf("a transaction on %s read %s, but %s aborted the transaction that wrote it", reader.Node, r.txnVersion, writer.Node)
+	f.Text = fmt.Sprintf("a transaction on %s read %s, but %s aborted the transaction that wrote it",
+		reader.Node, r.txnVersion, writer.Node)
 	why := because(fmt.Sprintf("Error %s tells the client that the transaction had no effect, but its write became visible. "+
 		"Apply and replicate writes only once a transaction commits.", code))
 	if m := h.carrier(r); m != nil {
@@ -137,7 +138,8 @@ func (h *txnHistory) explainCycle(cycle []txnRead, writes bool) trace.Finding {
 	if len(nodes) > 2 {
 		where = fmt.Sprintf("%d nodes", len(nodes))
 	}
-	f.Text = fmt.Sprintf("%d transactions on %s form a cycle: each %s the previous one, so none of them can be first", len(cycle), where, relation)
+	f.Text = fmt.Sprintf("%d transactions on %s form a cycle: each %s the previous one, so none of them can be first",
+		len(cycle), where, relation)
 	why := because("A transaction's write became visible before that transaction had done all of its reads. " +
 		"Keep writes private until a transaction commits, and then apply them together.")
 	for i, r := range cycle {
