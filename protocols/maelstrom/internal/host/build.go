@@ -91,19 +91,22 @@ func buildForWASI(ctx context.Context, goCommand wasi.Go, out string) error {
 	if err != nil {
 		return err
 	}
-	command := []string{"build"}
-	if slices.Contains(imported, "github.com/sirupsen/logrus") {
-		// Up to 1.9.3, logrus compiles for WASI only with this tag. It changes other packages too, so it is not always set.
-		goFlags, err := goCommand.Run(ctx, "env", "GOFLAGS")
-		if err != nil {
-			return err
+	compile := func(command ...string) error {
+		if slices.Contains(imported, "os/signal") {
+			return buildWithoutSignals(ctx, goCommand, out, command)
 		}
-		command = append(command, "-tags="+strings.Join(append(tagsIn(goFlags), "appengine"), ","))
+		return goCommand.Compile(ctx, out, ".", command...)
 	}
-	if slices.Contains(imported, "os/signal") {
-		return buildWithoutSignals(ctx, goCommand, out, command)
+	err = compile("build")
+	if failure, ok := errors.AsType[*wasi.Error](err); !ok || !strings.Contains(failure.Output, "github.com/sirupsen/logrus") {
+		return err
 	}
-	return goCommand.Compile(ctx, out, ".", command...)
+	// Up to 1.9.3, logrus compiles for WASI only with the tag appengine. That changes other packages too, so it is a last resort.
+	goFlags, err := goCommand.Run(ctx, "env", "GOFLAGS")
+	if err != nil {
+		return err
+	}
+	return compile("build", "-tags="+strings.Join(append(tagsIn(goFlags), "appengine"), ","))
 }
 
 // tagsIn returns the build tags in a value of GOFLAGS, which a -tags flag on the command line would replace.

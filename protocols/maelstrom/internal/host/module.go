@@ -11,7 +11,8 @@ import (
 	"quorumlab/protocols/maelstrom/internal/node"
 )
 
-// StepLimit is how much real time a step may take. After that, Step returns [node.ErrStalled].
+// StepLimit is how much real time a step may take. After that, Step returns [node.ErrStalled]. A busy loop that reads the clock
+// takes many short steps, which count as one.
 const StepLimit = 10 * time.Second
 
 // A Module is a WASI module, with the child process that runs its guests. It implements [node.Module].
@@ -22,6 +23,8 @@ type Module struct {
 	stepLimit time.Duration
 	child     *child // nil after it ended
 	lastGuest uint64 // numbers are never reused, so a guest from before a Reset is not mistaken for a new one
+
+	busy map[uint64]time.Duration // for each guest whose last response was opBusy, the real time of such steps in a row
 }
 
 // Load compiles a module for WASI preview 1. Its guests get args after their program name. The caller must call Close.
@@ -38,6 +41,7 @@ func Load(ctx context.Context, wasmPath string, args []string) (*Module, error) 
 		packed = append(packed, arg+"\x00"...)
 	}
 	m := &Module{load: frame{op: opLoad, parts: [3][]byte{code, packed}}, stepLimit: StepLimit}
+	m.busy = map[uint64]time.Duration{}
 	if err := m.Reset(ctx); err != nil {
 		return nil, fmt.Errorf("cannot load %s: %w", wasmPath, err)
 	}
@@ -54,9 +58,12 @@ func (m *Module) Close() {
 
 // Reset stops all guests, and empties their file system.
 func (m *Module) Reset(ctx context.Context) error {
+	clear(m.busy)
 	if m.child != nil {
 		_, err := m.call(ctx, frame{op: opReset})
-		return err
+		if childEnded := m.child == nil; !childEnded || ctx.Err() != nil {
+			return err
+		}
 	}
 	var err error
 	if m.child, err = startChild(m.stepLimit); err != nil {
@@ -103,11 +110,35 @@ type remoteGuest struct {
 }
 
 func (g remoteGuest) Step(ctx context.Context, now time.Duration, input []byte) (node.Output, error) {
+	start := time.Now()
 	r, err := g.module.call(ctx, frame{op: opStep, guest: g.id, time: int64(now), parts: [3][]byte{input}})
-	return node.Output{Stdout: r.parts[0], Stderr: r.parts[1], Exit: string(r.parts[2]), Wake: time.Duration(r.time)}, err
+	if err != nil {
+		return node.Output{}, err
+	}
+	if r.op != opBusy {
+		delete(g.module.busy, g.id)
+	} else if err := g.module.addBusyTime(g.id, time.Since(start)); err != nil {
+		return node.Output{}, err
+	}
+	return node.Output{Stdout: r.parts[0], Stderr: r.parts[1], Exit: string(r.parts[2]), Wake: time.Duration(r.time)}, nil
+}
+
+// addBusyTime stalls the module once its busy guests have together reached the limit, since all nodes often spin alike.
+func (m *Module) addBusyTime(guest uint64, elapsed time.Duration) error {
+	m.busy[guest] += elapsed
+	var total time.Duration
+	for _, spent := range m.busy {
+		total += spent
+	}
+	if total < m.stepLimit {
+		return nil
+	}
+	m.Close()
+	return node.ErrStalled
 }
 
 func (g remoteGuest) Kill(ctx context.Context) error {
+	delete(g.module.busy, g.id)
 	if g.module.child == nil {
 		return nil // the guest ended with the child
 	}

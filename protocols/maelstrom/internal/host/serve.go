@@ -97,6 +97,9 @@ func (s *server) handle(request frame) (response frame, err error) {
 			return frame{}, errors.New("the guest was killed, or its module was reset")
 		}
 		output := g.Step(time.Duration(request.time), request.parts[0])
+		if g.Busy() {
+			response.op = opBusy
+		}
 		response.time = int64(output.Wake)
 		response.parts = [3][]byte{output.Stdout, output.Stderr, []byte(output.Exit)}
 	case opKill:

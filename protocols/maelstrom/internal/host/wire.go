@@ -15,6 +15,7 @@ const (
 	opKill         // guest
 
 	opDone   // a response; to opStep, time is Wake, and the parts are Stdout, Stderr and Exit
+	opBusy   // like opDone, for a step in which the guest never looked for input, and was suspended only to let time pass
 	opFailed // a response; parts: the error
 )
 

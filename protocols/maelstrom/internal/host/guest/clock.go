@@ -49,6 +49,7 @@ func (g *Guest) clockTimeGet(p params) memfs.Errno {
 	}
 	g.clock += clockRead
 	for g.clock > g.now+maxLead {
+		g.busy = !g.polled
 		g.suspend(g.clock)
 	}
 	g.put64(p.u32(2), g.reading(p.u32(0)))

@@ -29,6 +29,9 @@ type Guest struct {
 	clock      time.Duration // what the guest sees: now, or a little later, because reading the clock takes time
 	emptyPolls int           // since the guest last slept, read input or printed a message
 
+	polled bool // the guest has polled, or read standard input, in the current step
+	busy   bool // see Busy
+
 	stdin          []byte // what the guest has yet to read
 	stdout, stderr []byte // of the current step
 	exit           string // "" while the guest runs
@@ -54,6 +57,7 @@ func (g *Guest) Step(now time.Duration, input []byte) node.Output {
 		return node.Output{Exit: g.exit, Wake: trace.Never}
 	}
 	g.now, g.clock = now, max(g.clock, now)
+	g.polled, g.busy = false, false
 	g.stdin = append(g.stdin, input...)
 	g.machine.collector.poll(len(input))
 
@@ -66,6 +70,10 @@ func (g *Guest) Step(now time.Duration, input []byte) node.Output {
 	}
 	return node.Output{Stdout: g.stdout, Stderr: lastBytes(g.stderr, stderrLimit), Exit: g.exit, Wake: wake}
 }
+
+// Busy reports whether the guest spent its whole last step in a loop that reads the clock and never looks for input. Go's scheduler
+// does that for a goroutine that spins on runtime.Gosched.
+func (g *Guest) Busy() bool { return g.busy }
 
 // Kill frees the guest and closes its files, which stay in the file system.
 func (g *Guest) Kill() {

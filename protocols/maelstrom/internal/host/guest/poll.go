@@ -38,6 +38,7 @@ func (g *Guest) pollOneoff(p params) memfs.Errno {
 	if count == 0 || count > maxSubscriptions {
 		return memfs.ErrInvalid
 	}
+	g.polled = true
 	subscriptions := make([]subscription, 0, 4)
 	if count > uint64(cap(subscriptions)) {
 		g.machine.collector.poll(int(count) * subscriptionSize)

@@ -14,6 +14,7 @@ const (
 // awaitInput returns when standard input has data, which never ends. Go asks for non-blocking input, and runs its other goroutines
 // only if it gets EAGAIN.
 func (g *Guest) awaitInput(nonblocking bool) memfs.Errno {
+	g.polled = true
 	if nonblocking && len(g.stdin) == 0 {
 		g.countEmptyPoll()
 	}

@@ -74,6 +74,10 @@ func run(name, argument string) {
 	case "spin":
 		for {
 		}
+	case "gosched":
+		for {
+			runtime.Gosched()
+		}
 	case "exit":
 		os.Exit(number)
 	case "panic":
