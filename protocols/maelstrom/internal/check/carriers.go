@@ -30,7 +30,8 @@ type fieldSample struct {
 	values map[int64]bool
 }
 
-// bringsNews reports whether most of a field's values were new to some receiver. A counter that lags behind the values brings none.
+// bringsNews reports whether most of a field's values were new to some receiver. A counter that lags behind the values
+// brings none.
 func (f *fieldSample) bringsNews() bool {
 	news := 0
 	for _, first := range f.values {
@@ -41,19 +42,21 @@ func (f *fieldSample) bringsNews() bool {
 	return 2*news > len(f.values)
 }
 
-// findCarriers takes the fields that bring hosts new values, the lists that hold at least half as many values, such as those of
-// anti-entropy, and all fields with the same names. It takes no field that is foreign.
+// findCarriers takes the fields that bring hosts new values, the lists that hold at least half as many values, such as
+// those of anti-entropy, and all fields with the same names. It takes no field that is foreign.
 func (s *set) findCarriers() carriers {
 	samples := s.sampleFields()
 	fewest := min(2, (len(s.elements)+1)/2) // a constant can match one value
-	most := 0
-	for _, sample := range samples {
+	most, mostByType := 0, map[string]int{}
+	for field, sample := range samples {
 		most = max(most, len(sample.values))
+		mostByType[field.messageType] = max(mostByType[field.messageType], len(sample.values))
 	}
 	names := map[string]bool{}
 	for field, sample := range samples {
+		leads := len(sample.values) == mostByType[field.messageType] // a sequence number beside the values does not
 		wide := 2*len(sample.values) >= most
-		if len(sample.values) >= fewest && (sample.bringsNews() || sample.list && wide) {
+		if len(sample.values) >= fewest && (leads && sample.bringsNews() || wide && sample.list) {
 			names[field.name] = true
 		}
 	}

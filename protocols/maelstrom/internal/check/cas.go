@@ -79,11 +79,14 @@ func (c *wrongCounter) casOfAdd(index int, add *trace.Op, attempts []casAttempt)
 			fails.Text = fmt.Sprintf("The cas fails, because %s compares with a stale value.", last.key.service)
 		}
 		return explanation{
-			fmt.Sprintf("%s acknowledged an addition although its cas failed. After a failed cas, read again and retry until one succeeds.", add.Node),
+			fmt.Sprintf("%s acknowledged an addition although its cas failed. "+
+				"After a failed cas, read again and retry until one succeeds.", add.Node),
 			[]trace.Citation{
-				sent(last.request.ID, "%s tries to add %d with a cas from %s to %s.", add.Node, delta(add), last.from, last.value),
+				sent(last.request.ID, "%s tries to add %d with a cas from %s to %s.",
+					add.Node, delta(add), last.from, last.value),
 				fails,
-				sent(add.Response, "%s acknowledges the addition of %d, which no successful cas applies.", add.Node, delta(add)),
+				sent(add.Response, "%s acknowledges the addition of %d, which no successful cas applies.",
+					add.Node, delta(add)),
 			},
 		}
 	case len(applied) > 1 && !c.overlapsTwin(index, add):
@@ -100,15 +103,17 @@ func (c *wrongCounter) casOfAdd(index int, add *trace.Op, attempts []casAttempt)
 	return explanation{}
 }
 
-// attemptsFor returns the attempts that can belong to an addition. They have its delta, and are sent after its arrival. A node can
-// acknowledge first, so they can follow the response, until the next addition of the same delta arrives.
+// attemptsFor returns the attempts that can belong to an addition. They have its delta, and are sent after its arrival.
+// A node can acknowledge first, so they can follow the response, until the next addition of the same delta arrives.
 func (c *wrongCounter) attemptsFor(index int, add *trace.Op, attempts []casAttempt) (own []casAttempt) {
 	end := len(c.run.Steps)
 	later := c.addsAt[add.Node][index+1:]
 	if i := slices.IndexFunc(later, func(next *trace.Op) bool { return delta(next) == delta(add) }); i >= 0 {
 		end = max(c.departure(add), c.arrival(later[i])-1)
 	}
-	first, _ := slices.BinarySearchFunc(attempts, c.arrival(add), func(a casAttempt, step int) int { return a.request.Sent - step })
+	first, _ := slices.BinarySearchFunc(attempts, c.arrival(add), func(a casAttempt, step int) int {
+		return a.request.Sent - step
+	})
 	for _, a := range attempts[first:] {
 		if a.request.Sent > end {
 			break

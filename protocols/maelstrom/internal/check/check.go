@@ -23,7 +23,8 @@ type Options struct {
 
 // A Report is the result of a check.
 type Report struct {
-	// Findings has at most one of each kind, and the most telling first within each severity. It is empty if the run passed.
+	// Findings has at most one of each kind, and the most telling first within each severity. It is empty if the run
+	// passed.
 	Findings []trace.Finding
 
 	// Latency is how long values took to reach every node. It is nil except for broadcast and g-set.
@@ -64,7 +65,8 @@ func Run(run *trace.Run, o Options) Report {
 	return r
 }
 
-// ranked sorts findings by severity, and keeps the first of each kind. A failure is a verdict, so it replaces any NotChecked.
+// ranked sorts findings by severity, and keeps the first of each kind. A failure is a verdict, so it replaces any
+// NotChecked.
 func ranked(findings []trace.Finding) []trace.Finding {
 	slices.SortStableFunc(findings, func(a, b trace.Finding) int { return cmp.Compare(a.Severity, b.Severity) })
 	var kept []trace.Finding

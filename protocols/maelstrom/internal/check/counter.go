@@ -17,6 +17,7 @@ type wrongCounter struct {
 	adds   []*trace.Op            // all of them, in order of their calls
 	addsAt map[string][]*trace.Op // by node: those that were delivered and did not fail, in order of arrival
 	keys   []*serviceKey
+	kills  map[string]int // by node: the step in which it was last killed
 }
 
 // checkCounter requires that every final read is the sum of the acknowledged additions and of a subset of the unknown ones.
@@ -38,12 +39,14 @@ func checkCounter(run *trace.Run) []trace.Finding {
 	}
 	read, why := whyWrongCounter(wrongCounter{run: run, sums: possible, adds: adds}, wrong)
 	value := show(read.Out["value"])
-	text := fmt.Sprintf("%s's final read is %s, but the acknowledged additions sum to %d", read.Node, value, possible.acknowledged)
+	text := fmt.Sprintf("%s's final read is %s, but the acknowledged additions sum to %d",
+		read.Node, value, possible.acknowledged)
 	if possible.unknown > 0 {
 		text += fmt.Sprintf(", and no subset of the %d with an unknown outcome makes up the difference", possible.unknown)
 	}
 	text += fmt.Sprintf(" (%d of %s wrong)", len(wrong), showCount(len(finals), "final read"))
-	final := sent(read.Response, "%s's final read returns %s, but the acknowledged additions sum to %d.", read.Node, value, possible.acknowledged)
+	final := sent(read.Response, "%s's final read returns %s, but the acknowledged additions sum to %d.",
+		read.Node, value, possible.acknowledged)
 	why.citations = append([]trace.Citation{final}, why.citations...)
 	if len(why.citations) == 1 {
 		why.citations = append(why.citations, counterFacts(run, read, finals)...)
@@ -59,7 +62,7 @@ func whyWrongCounter(c wrongCounter, wrong []*trace.Op) (*trace.Op, explanation)
 	if wrong[0].Response == 0 {
 		return wrong[0], explanation{}
 	}
-	c.keys = serviceKeys(c.run)
+	c.keys, c.kills = serviceKeys(c.run), lastKills(c.run)
 	c.addsAt = map[string][]*trace.Op{}
 	for _, add := range c.adds {
 		if add.Outcome != trace.Fail && c.run.Message(add.Request).Fate == trace.Delivered {
@@ -72,7 +75,7 @@ func whyWrongCounter(c wrongCounter, wrong []*trace.Op) (*trace.Op, explanation)
 	// A cause that accounts for the whole difference comes before those that are only possible.
 	causes := []func() explanation{
 		c.onlyStale, c.overwritten, c.reordered, c.casMiscounted, c.stale,
-		c.decrementsIgnored, c.forgottenInKill, c.deltasLost, c.neverSent, c.peaksKept, c.totalsMerged,
+		c.forgottenInKill, c.deltasLost, c.neverSent, c.peaksKept, c.decrementsIgnored, c.totalsMerged,
 		c.countedTwice, c.afterKill,
 	}
 	for _, cause := range causes {

@@ -7,8 +7,8 @@ import (
 	"quorumlab/protocols/maelstrom/internal/trace"
 )
 
-// serveStored keeps a counter in a service. update stores a sum after a read, and calls done to acknowledge or again to start over.
-// If fresh is set, the node writes to another key before each read.
+// serveStored keeps a counter in a service. update stores a sum after a read, and calls done to acknowledge or again to
+// start over. If fresh is set, the node writes to another key before each read.
 func serveStored(service string, fresh bool, update func(n *toy, from, to int, done, again func())) toyModule {
 	return func(n *toy) {
 		read := func(then func(int)) {
@@ -173,7 +173,7 @@ func TestACounterLostBetweenNodesCitesTheAddition(t *testing.T) {
 		verify: func(cited []citedMessage) bool { return cited[0].is("delta", cited[2].body["delta"]) },
 	}, {
 		name: "one count per node, merged with max", workload: "pn-counter", program: pushTotals,
-		hint: "merging with max discards decrements", cites: "(total )?total read_ok",
+		hint: "merging with max discards decrements", cites: "(total )?add_ok (total )?total read_ok",
 	}, {
 		name: "one count in all, merged with max", workload: "g-counter",
 		program: func(n *toy) {

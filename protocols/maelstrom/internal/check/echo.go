@@ -21,7 +21,8 @@ func checkEcho(run *trace.Run) []trace.Finding {
 	if ops := opsWhere(run, func(op *trace.Op) bool { return op.Outcome != trace.OK }); len(ops) > 0 {
 		summary, example := outcomes(ops)
 		text := fmt.Sprintf("every echo must succeed, but of %s, %s", showCount(len(run.Ops), "request"), summary)
-		findings = append(findings, explained(run, trace.Finding{Kind: "missing echo", Text: text}, whyUnsuccessful(run, example)))
+		f := trace.Finding{Kind: "missing echo", Text: text}
+		findings = append(findings, explained(run, f, whyUnsuccessful(run, example)))
 	}
 	return findings
 }
@@ -38,7 +39,8 @@ func whyWrongEcho(run *trace.Run, op *trace.Op) explanation {
 	if len(others) > 0 {
 		other := others[len(others)-1]
 		e.hint = op.Node + " returned the payload of another request. Check for state that requests share."
-		e.citations = append(e.citations, sent(other.Request, "%s asks %s to echo %s.", other.Client, op.Node, show(other.In["echo"])))
+		e.citations = append(e.citations, sent(other.Request, "%s asks %s to echo %s.",
+			other.Client, op.Node, show(other.In["echo"])))
 	}
 	return e
 }

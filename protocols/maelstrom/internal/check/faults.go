@@ -13,7 +13,8 @@ import (
 // never is the index of a step that did not happen.
 const never = -1
 
-// findFault returns the index of the first step in [from, to) that applies a verb to a node, or never. The node "" matches any.
+// findFault returns the index of the first step in [from, to) that applies a verb to a node, or never. The node ""
+// matches any.
 func findFault(run *trace.Run, verb, node string, from, to int) int {
 	for i := from; i < min(to, len(run.Steps)); i++ {
 		fault := run.Steps[i].Fault
@@ -28,7 +29,9 @@ func findFault(run *trace.Run, verb, node string, from, to int) int {
 }
 
 // stepTime returns the time of a step, for a sentence.
-func stepTime(run *trace.Run, step int) string { return showTime(run.Steps[step].At) }
+func stepTime(run *trace.Run, step int) string {
+	return fmt.Sprintf("%.3fs", run.Steps[step].At.Seconds())
+}
 
 // sentAt returns when a message was sent.
 func sentAt(run *trace.Run, m *trace.Message) time.Duration { return run.Steps[m.Sent].At }
@@ -99,3 +102,5 @@ func internalMessages(run *trace.Run, step int) iter.Seq[*trace.Message] {
 		}
 	}
 }
+
+func namesNode(host string) bool { return strings.HasPrefix(host, "n") }

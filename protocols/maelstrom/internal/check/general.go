@@ -52,10 +52,11 @@ func neverSucceeded(run *trace.Run, ops []*trace.Op) trace.Finding {
 	for _, op := range ops {
 		if write := contradictingWrite(run, op); write != nil {
 			key := show(op.In["key"])
-			return explained(run, f, explanation{"The error contradicts a write that had already been acknowledged.", []trace.Citation{
-				sent(write.Response, "%s acknowledges a write of %s to key %s.", write.Node, show(write.In["value"]), key),
-				sent(op.Response, "%s responds to a later %s of key %s with %s.", op.Node, op.Type(), key, showError(op.Out)),
-			}})
+			return explained(run, f, explanation{"The error contradicts a write that had already been acknowledged.",
+				[]trace.Citation{
+					sent(write.Response, "%s acknowledges a write of %s to key %s.", write.Node, show(write.In["value"]), key),
+					sent(op.Response, "%s responds to a later %s of key %s with %s.", op.Node, op.Type(), key, showError(op.Out)),
+				}})
 		}
 	}
 	return nothingChecked(f.Text, "A correct node can return these errors in a short run. "+runLonger)
@@ -68,8 +69,8 @@ func describesRegister(op *trace.Op) bool {
 	return missing || code == codePreconditionFailed && op.Type() == "cas"
 }
 
-// contradictingWrite returns an acknowledged write that proves the error of a read or cas wrong, or nil. If the error is that a
-// precondition failed, no cas in the run may have taken effect.
+// contradictingWrite returns an acknowledged write that proves the error of a read or cas wrong, or nil. If the error
+// is that a precondition failed, no cas in the run may have taken effect.
 func contradictingWrite(run *trace.Run, op *trace.Op) *trace.Op {
 	key := trace.JSON(op.In["key"])
 	writes := opsWhere(run, func(w *trace.Op) bool {
@@ -92,7 +93,8 @@ func contradictingWrite(run *trace.Run, op *trace.Op) *trace.Op {
 	return nil
 }
 
-// outcomes counts the timeouts and error codes of unsuccessful operations, and returns the first one with the commonest outcome.
+// outcomes counts the timeouts and error codes of unsuccessful operations, and returns the first one with the commonest
+// outcome.
 func outcomes(ops []*trace.Op) (summary string, example *trace.Op) {
 	var firsts []*trace.Op
 	counts := map[string]int{}
@@ -130,7 +132,8 @@ func checkFinalReads(run *trace.Run) []trace.Finding {
 	if len(ops) == 0 {
 		return nil
 	}
-	text := fmt.Sprintf("%s's final %s got %s, although all faults had ended", ops[0].Node, ops[0].Type(), showOutcome(ops[0]))
+	text := fmt.Sprintf("%s's final %s got %s, although all faults had ended",
+		ops[0].Node, ops[0].Type(), showOutcome(ops[0]))
 	if len(ops) > 1 {
 		text += fmt.Sprintf("; %d final requests did not succeed", len(ops))
 	}

@@ -12,6 +12,12 @@ import (
 	"quorumlab/protocols/maelstrom/internal/trace"
 )
 
+// finalCount returns the verdict on a history of pn-counter that ends with a final read of a value.
+func finalCount(lines []string, value int) string {
+	read := fmt.Sprint(`final read => ok "value":`, value)
+	return verdict(history("pn-counter", append(lines, read)...), check.Options{})
+}
+
 func TestCountersAgreeWithTryingEverySubset(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 1))
 	for range 150 {
@@ -28,7 +34,7 @@ func TestCountersAgreeWithTryingEverySubset(t *testing.T) {
 			}
 		}
 		for value := slices.Min(possible) - 1; value <= slices.Max(possible)+1; value++ {
-			got := verdict(history("pn-counter", append(lines, fmt.Sprint(`final read => ok "value":`, value))...), check.Options{})
+			got := finalCount(lines, value)
 			if passed := got == ""; passed != slices.Contains(possible, value) {
 				t.Fatalf("got %q for %d after %q", got, value, lines)
 			}
@@ -39,7 +45,7 @@ func TestCountersAgreeWithTryingEverySubset(t *testing.T) {
 func TestThousandsOfUnknownAdditionsKeepTheirGaps(t *testing.T) {
 	lines := append(slices.Repeat([]string{`add "delta":4 => timeout`, `add "delta":-2 => timeout`}, 2500), `add "delta":0 => ok`)
 	for value, want := range map[int]string{-5000: "", 1234: "", 10000: "", 1235: "wrong counter", 10002: "wrong counter"} {
-		if got := verdict(history("pn-counter", append(lines, fmt.Sprint(`final read => ok "value":`, value))...), check.Options{}); got != want {
+		if got := finalCount(lines, value); got != want {
 			t.Errorf("%d: got %q, want %q", value, got, want)
 		}
 	}
@@ -68,8 +74,9 @@ func overlappingSet(random *rand.Rand) *trace.Run {
 	return run
 }
 
-// stableLatency follows the words of set-full's documentation: the stable time is that after which every read that begins has the
-// value, and the latency counts from the add's completion or the first read of the value, whichever is earlier.
+// stableLatency follows the words of set-full's documentation: the stable time is that after which every read that
+// begins has the value, and the latency counts from the add's completion or the first read of the value, whichever is
+// earlier.
 func stableLatency(run *trace.Run, add trace.Op) (latency time.Duration, stable bool) {
 	has := func(read trace.Op) bool { return slices.Contains(read.Out["value"].([]any), add.In["element"]) }
 	reads := slices.DeleteFunc(slices.Clone(run.Ops), func(op trace.Op) bool { return op.Type() != "read" })

@@ -35,7 +35,8 @@ func (c *wrongCounter) deltasLost() explanation {
 	}
 }
 
-// forwardedAdd returns the addition whose delta a message passes on, or nil. Without a cause, that is the latest with such a delta.
+// forwardedAdd returns the addition whose delta a message passes on, or nil. Without a cause, that is the latest with
+// such a delta.
 func (c *wrongCounter) forwardedAdd(m *trace.Message) *trace.Op {
 	adds := c.arrivedBy(m.From, m.Sent)
 	for _, add := range slices.Backward(adds[max(0, len(adds)-recentMax):]) {
@@ -78,7 +79,8 @@ func (c *wrongCounter) neverSent() explanation {
 		_, recovery := recoveryFrom(c.run, m)
 		return explanation{lacks + "Resend until the receiver acknowledges, or gossip regularly.", []trace.Citation{
 			citeAdd(add),
-			landed(m.ID, "%s's last update for %s is lost %s. None is sent after %s.", m.From, m.To, whyLost(c.run, m), recovery),
+			landed(m.ID, "%s's last update for %s is lost %s. None is sent after %s.",
+				m.From, m.To, whyLost(c.run, m), recovery),
 		}}
 	}
 	silence := "never tells " + reader

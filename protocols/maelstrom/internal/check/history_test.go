@@ -11,8 +11,9 @@ import (
 	"quorumlab/protocols/maelstrom/internal/trace"
 )
 
-// history returns a run without messages, whose operations follow each other. Each line is a request, " => " and an outcome: "ok" or
-// "fail" with the fields of the response, or "timeout". A line that starts with "final " is a final read.
+// history returns a run without messages, whose operations follow each other. Each line is a request, " => " and an
+// outcome: "ok" or "fail" with the fields of the response, or "timeout". A line that starts with "final " is a final
+// read.
 func history(workload string, lines ...string) *trace.Run {
 	run := &trace.Run{Workload: workload}
 	for i, line := range lines {

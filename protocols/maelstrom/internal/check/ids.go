@@ -8,7 +8,8 @@ import (
 	"quorumlab/protocols/maelstrom/internal/trace"
 )
 
-// checkIDs requires that no two responses have the same ID. IDs are compared as JSON texts, so long numbers keep all their digits.
+// checkIDs requires that no two responses have the same ID. IDs are compared as JSON texts, so long numbers keep all
+// their digits.
 func checkIDs(run *trace.Run) []trace.Finding {
 	ops := succeeded(run, "generate")
 	slices.SortStableFunc(ops, func(a, b *trace.Op) int { return cmp.Compare(a.Return, b.Return) })
@@ -47,35 +48,50 @@ func whyDuplicate(run *trace.Run, first, second *trace.Op) explanation {
 	gap := showTime(sentAt(run, b) - sentAt(run, a))
 	e := explanation{citations: []trace.Citation{
 		sent(a.ID, "%s returns the ID %s to %s.", first.Node, id, first.Client),
-		sent(b.ID, "%s later, %s returns the same ID, %s, to %s.", gap, second.Node, id, second.Client),
+		sent(b.ID, "%s returns the same ID, %s, to %s.", second.Node, id, second.Client),
 	}}
 	kill := findFault(run, "crash", first.Node, a.Sent, b.Sent)
 	readA, readB := sharedServiceReads(run, first, second)
 	switch {
 	case readA != nil:
-		e.hint = fmt.Sprintf("Both requests read the same value from %s. A read reserves nothing: claim the ID with cas.", readA.From)
+		e.hint = fmt.Sprintf("Both requests read the same value from %s. A read reserves nothing: claim the ID with cas.",
+			readA.From)
 		for _, m := range []*trace.Message{readA, readB} {
-			e.citations = append(e.citations, sent(m.ID, "%s reads %s from %s.", m.To, show(trace.Decode(m.Body)["value"]), m.From))
+			e.citations = append(e.citations, sent(m.ID, "%s reads %s from %s.",
+				m.To, show(trace.Decode(m.Body)["value"]), m.From))
 		}
-	case isMessageID(first) && isMessageID(second):
-		e.hint = "Both IDs equal the msg_id of their requests. Each client counts its own messages, so msg_id is not unique."
+	case idsAreMessageIDs(run):
+		e.hint = "Every ID equals the msg_id of its request. Each client counts its own messages, so msg_id is not unique."
 	case first.Node != second.Node:
-		e.hint = "Two different nodes generated the same ID, so nothing in it tells the nodes apart. Include the node's own ID."
+		e.hint = "Two different nodes generated the same ID. Nothing in it tells them apart: include the node's name."
 	case kill != never:
-		e.hint = fmt.Sprintf("%s was killed between the two responses. Its new process repeats the IDs of the old one.", first.Node)
+		e.hint = fmt.Sprintf("%s was killed between the two responses. Its new process repeats the IDs of the old one.",
+			first.Node)
 		e.citations = append(e.citations, citeRestart(run, first.Node, kill))
 	case run.Message(second.Request).Landed <= a.Sent:
 		e.hint = fmt.Sprintf("%s was handling both requests at once. Check that taking the next ID is atomic.", first.Node)
 	default:
-		e.hint = fmt.Sprintf("One process returned the ID twice, %s apart and with no restart. Nothing in the ID changed in that time.", gap)
+		e.hint = fmt.Sprintf("One process returned the ID twice, %s apart and with no restart. "+
+			"Nothing in the ID changed in that time.", gap)
 	}
 	return e
 }
 
-func isMessageID(op *trace.Op) bool { return trace.JSON(op.Out["id"]) == trace.JSON(op.In["msg_id"]) }
+// idsAreMessageIDs reports whether nodes return each request's msg_id. A node with one client could also just be counting.
+func idsAreMessageIDs(run *trace.Run) bool {
+	clientOf, shared := map[string]string{}, false
+	for _, op := range succeeded(run, "generate") {
+		if trace.JSON(op.Out["id"]) != trace.JSON(op.In["msg_id"]) {
+			return false
+		}
+		shared = shared || clientOf[op.Node] != "" && clientOf[op.Node] != op.Client
+		clientOf[op.Node] = op.Client
+	}
+	return shared
+}
 
-// sharedServiceReads returns a response of a service during each of two operations, if both have the operations' ID, or both have
-// the number before it. Otherwise it returns nil.
+// sharedServiceReads returns a response of a service during each of two operations, if both have the operations' ID, or
+// both have the number before it. Otherwise it returns nil.
 func sharedServiceReads(run *trace.Run, first, second *trace.Op) (a, b *trace.Message) {
 	id, isInt := trace.Int(first.Out["id"])
 	if !isInt {

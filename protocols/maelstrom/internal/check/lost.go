@@ -10,7 +10,8 @@ import (
 // followedMax is how many lost values are traced in search of one with a clear cause.
 const followedMax = 4
 
-// candidates returns the lost values to trace, the clearest first: one that vanished from a node's own reads, and then the earliest.
+// candidates returns the lost values to trace, the clearest first: one that vanished from a node's own reads, and then
+// the earliest.
 func candidates(lost []*element) []*element {
 	earliest := lost[:min(len(lost), followedMax)]
 	for _, e := range lost {
@@ -39,7 +40,8 @@ func (s *set) lostValue(lost []*element) trace.Finding {
 		origin = sent(e.firstRead.Response, "%s's response to a read includes %s.", e.firstRead.Node, value)
 		text = fmt.Sprintf("a read at %s returned the value %s", e.firstRead.Node, value)
 	}
-	text += fmt.Sprintf(", but %s's final read lacks it (%d of %s lost)", read.Node, len(lost), showCount(len(s.elements), "value"))
+	text += fmt.Sprintf(", but %s's final read lacks it (%d of %s lost)",
+		read.Node, len(lost), showCount(len(s.elements), "value"))
 	final := sent(read.Response, "%s's final read lacks %s, %s later.", read.Node, value, showTime(read.Return-e.known))
 	if others := lackingNodes(e, read.Node); len(others) > 0 {
 		final.Text += " It is also missing from " + showList(others) + "."
@@ -65,7 +67,9 @@ func (s *set) whyLostValue(e *element, c carriers) (*trace.Op, explanation) {
 	if p == nil {
 		return nil, explanation{}
 	}
-	causes := []func(*trace.Op) explanation{p.retyped, p.overwrittenInService, p.staleInService, p.killed, p.dropped, p.notStored}
+	causes := []func(*trace.Op) explanation{
+		p.retyped, p.overwrittenInService, p.staleInService, p.killed, p.dropped, p.replaced, p.notStored,
+	}
 	complete := p.complete()
 	if complete {
 		causes = append(causes, p.late, p.notRetried, p.notForwarded)
@@ -73,8 +77,9 @@ func (s *set) whyLostValue(e *element, c carriers) (*trace.Op, explanation) {
 	if complete && len(p.keys) == 0 {
 		causes = append(causes, p.neighborSilent, p.notRelayed)
 	}
+	reads := p.lackingByFirstLoss()
 	for _, cause := range causes {
-		for _, read := range e.lacking {
+		for _, read := range reads {
 			if why := cause(read); why.hint != "" {
 				return read, why
 			}
@@ -83,14 +88,15 @@ func (s *set) whyLostValue(e *element, c carriers) (*trace.Op, explanation) {
 	return nil, explanation{}
 }
 
-// Each method below explains why a final read lacks the value, or returns nothing. It assumes that the earlier ones in whyLostValue
-// found nothing. These are the causes within a host that had the value; undelivered.go has the others.
+// Each method below explains why a final read lacks the value, or returns nothing. It assumes that the earlier ones in
+// whyLostValue found nothing. These are the causes within a host that had the value; undelivered.go has the others.
 
 // retyped finds the value in the read as a string or a float.
 func (p *spread) retyped(read *trace.Op) explanation {
 	for _, text := range []string{`"` + p.text + `"`, p.text + ".0"} {
 		if p.has(read, text) {
-			return explanation{hint: fmt.Sprintf("%s returns %s where the client wrote %s. Keep each value's JSON type.", read.Node, text, p.text)}
+			return explanation{hint: fmt.Sprintf("%s returns %s where the client wrote %s. Keep each value's JSON type.",
+				read.Node, text, p.text)}
 		}
 	}
 	return explanation{}
@@ -136,11 +142,13 @@ func (p *spread) dropped(read *trace.Op) explanation {
 		e.citations = append(e.citations, citeRestart(p.run, read.Node, kill))
 		return e
 	}
-	e.hint = fmt.Sprintf("%s had %s and then dropped it, without a restart. Look for code that replaces or clears its set.", read.Node, p.text)
+	e.hint = fmt.Sprintf("%s had %s and then dropped it, without a restart. Look for code that replaces or clears its set.",
+		read.Node, p.text)
 	for m := range internalMessages(p.run, 0) {
 		between := m.To == read.Node && m.Fate == trace.Delivered && from < m.Landed && m.Landed <= to
 		if between && !m.Clipped && p.carriers.usesType(m.Type) && !p.carriers.carries(m, p.number) {
-			e.citations = append(e.citations, landed(m.ID, "%s receives %s from %s, without %s.", m.To, showType(m), m.From, p.text))
+			e.citations = append(e.citations, landed(m.ID, "%s receives %s from %s, without %s.",
+				m.To, showType(m), m.From, p.text))
 			break
 		}
 	}
@@ -155,10 +163,12 @@ func (p *spread) notStored(read *trace.Op) explanation {
 	hint := fmt.Sprintf("%s received %s, but none of its reads returns it. ", read.Node, p.text)
 	receipt := p.first[read.Node]
 	if receipt == p.request {
-		hint += fmt.Sprintf("Check that the %s handler stores the value where read finds it, and that nothing replaces the set.", p.set.write)
+		hint += fmt.Sprintf("Check that the %s handler stores the value where read finds it, "+
+			"and that nothing replaces the set.", p.set.write)
 		return explanation{hint: hint}
 	}
-	hint += fmt.Sprintf("Check that the handler of %s adds every value to the set, and that nothing replaces the set.", showType(receipt))
+	hint += fmt.Sprintf("Check that the handler of %s adds every value to the set, and that nothing replaces the set.",
+		showType(receipt))
 	return explanation{hint, []trace.Citation{p.citeReceipt(receipt)}}
 }
 

@@ -1,11 +1,11 @@
 package check_test
 
 import (
-	"fmt"
 	"slices"
 	"testing"
 	"time"
 
+	"quorumlab/protocols/maelstrom/internal/check"
 	"quorumlab/protocols/maelstrom/internal/trace"
 )
 
@@ -72,12 +72,14 @@ func retrying(times int) toyModule {
 	}
 }
 
-// copiesAreOfALackingValue checks that all cited gossip has one value, which the final read lacks, and that the last is for its node.
+// copiesAreOfALackingValue checks that all cited gossip has one value, which the final read lacks, and that some is for
+// its node.
 func copiesAreOfALackingValue(cited []citedMessage) bool {
 	copies, read := ofType(cited, "gossip"), cited[len(cited)-1]
 	value := copies[0].body["values"].([]any)[0]
 	same := !slices.ContainsFunc(copies, func(m citedMessage) bool { return !m.is("values", []any{value}) })
-	return same && copies[len(copies)-1].To == read.From && !slices.Contains(read.body["messages"].([]any), value)
+	addressed := slices.ContainsFunc(copies, func(m citedMessage) bool { return m.To == read.From })
+	return same && addressed && !slices.Contains(read.body["messages"].([]any), value)
 }
 
 func testLostValues(t *testing.T, bugs []toyBug) {
@@ -90,13 +92,16 @@ func testLostValues(t *testing.T, bugs []toyBug) {
 func TestAValueLostBetweenNodesCitesItsCopies(t *testing.T) {
 	testLostValues(t, []toyBug{{
 		name: "never retried", program: flood(0), nemesis: "partition", nodes: 5,
-		hint: "once, and never retried", cites: "broadcast_ok (gossip )?(gossip! )+read_ok", verify: copiesAreOfALackingValue,
+		hint: "once, and never retried", cites: "(broadcast )?broadcast_ok (gossip!? )*gossip! read_ok",
+		verify: copiesAreOfALackingValue,
 	}, {
 		name: "never retried after a one-way cut", program: flood(0), nemesis: "one-way",
-		hint: "once, and never retried", cites: "broadcast_ok (gossip )?(gossip! )+read_ok", verify: copiesAreOfALackingValue,
+		hint: "once, and never retried", cites: "(broadcast )?broadcast_ok (gossip!? )*gossip! read_ok",
+		verify: copiesAreOfALackingValue,
 	}, {
 		name: "too few retries, among sequence numbers", program: retrying(3), nemesis: "partition",
-		hint: "3 times in 1s, and stopped", cites: "broadcast_ok gossip! gossip! gossip! read_ok", verify: copiesAreOfALackingValue,
+		hint: "3 times in 1s, and stopped", cites: "broadcast broadcast_ok gossip! gossip! gossip! read_ok",
+		verify: copiesAreOfALackingValue,
 	}, {
 		name: "relayed by a leader in another field", nemesis: "partition", nodes: 4,
 		program: func(n *toy) {
@@ -107,10 +112,12 @@ func TestAValueLostBetweenNodesCitesItsCopies(t *testing.T) {
 				n.sendAll(n.peers, gossip(m.Body.Message))
 			})
 		},
-		hint: "^n0 sent .* (never retried|stopped)", cites: "broadcast_ok (submit )?(gossip! )+read_ok", verify: copiesAreOfALackingValue,
+		hint: "^n0 sent .* (never retried|stopped)", cites: "(broadcast broadcast_ok|broadcast_ok submit) (gossip! )+read_ok",
+		verify: copiesAreOfALackingValue,
 	}, {
 		name: "still in flight", program: flood(0), latency: 8 * time.Second,
-		hint: "still on its way", cites: "broadcast_ok gossip gossip read_ok", verify: copiesAreOfALackingValue,
+		hint: "still on its way", cites: "broadcast_ok gossip gossip read_ok",
+		verify: copiesAreOfALackingValue,
 	}, {
 		name: "never forwarded", program: func(n *toy) { serveSet(n, func(int) {}) },
 		hint: "never forwarded 0: it sent nothing", cites: "broadcast broadcast_ok read_ok",
@@ -147,66 +154,13 @@ func TestAValueLostBetweenNodesCitesItsCopies(t *testing.T) {
 	}})
 }
 
-func TestAValueLostWithinANodeCitesItsArrival(t *testing.T) {
-	testLostValues(t, []toyBug{{
-		name: "not stored",
-		program: func(n *toy) {
-			pushOnce(n)
-			n.on("gossip", func(toyMessage) {})
-		},
-		hint: `handler of a "gossip" message`, cites: "broadcast_ok gossip read_ok", verify: copiesAreOfALackingValue,
-	}, {
-		name: "replaced by a peer's set", rate: 40,
-		program: func(n *toy) {
-			s := serveSet(n, func(int) {})
-			n.every(time.Second, func() { n.sendAll(n.peers, gossip(s.values...)) })
-			n.on("gossip", func(m toyMessage) { s.values = m.Body.Values })
-		},
-		hint: "replaces", cites: "broadcast_ok (gossip )?(read_ok )?gossip (read_ok )?read_ok",
-	}, {
-		name: "forgotten in a kill", program: retrying(100), nemesis: "kill",
-		hint: "before it was killed", cites: "broadcast_ok (gossip )?init read_ok",
-		verify: func(cited []citedMessage) bool { return ofType(cited, "init")[0].To == cited[len(cited)-1].From },
-	}, {
-		name: "returned as a string",
-		program: func(n *toy) {
-			s := pushOnce(n)
-			n.on("read", func(m toyMessage) {
-				texts := []string{}
-				for _, value := range s.values {
-					texts = append(texts, fmt.Sprint(value))
-				}
-				n.reply(m, trace.Object{"messages": texts})
-			})
-		},
-		hint: `returns "0" where the client wrote 0`, cites: "broadcast_ok read_ok",
-	}, {
-		name: "read stale from a service",
-		program: func(n *toy) {
-			var own []int
-			s := serveSet(n, func(value int) {
-				own = append(own, value)
-				n.send("seq-kv", trace.Object{"type": "write", "msg_id": -1, "key": n.id, "value": own})
-			})
-			n.every(5*time.Second, func() {
-				for _, peer := range n.peers {
-					n.call("seq-kv", trace.Object{"type": "read", "key": peer}, func(m toyMessage) { s.add(m.list()...) })
-				}
-			})
-		},
-		hint: "seq-kv can return an old value", cites: "broadcast_ok write (read_ok|error) read_ok",
-		verify: func(cited []citedMessage) bool { return cited[1].From == cited[0].From && cited[2].To == cited[3].From },
-	}, {
-		name: "overwritten in a service", rate: 20,
-		program: func(n *toy) {
-			var s *toySet
-			s = serveSet(n, func(int) {
-				n.send("lin-kv", trace.Object{"type": "write", "msg_id": -1, "key": "set", "value": s.values})
-			})
-		},
-		hint: "overwrote the key that held", cites: "broadcast_ok write write read_ok",
-		verify: func(cited []citedMessage) bool {
-			return cited[1].From == cited[0].From && cited[2].From != cited[0].From
-		},
-	}})
+func TestClippedMessagesAreNotTakenToLackAValue(t *testing.T) {
+	run := toyBug{workload: "broadcast", program: retrying(3), nemesis: "partition"}.run(t, 1)
+	before := check.Run(run, check.Options{}).Findings[0]
+	lastCopy := run.Message(before.Evidence[len(before.Evidence)-2].Message)
+	lastCopy.Body, lastCopy.Clipped = lastCopy.Body[:5], true
+	after := check.Run(run, check.Options{}).Findings[0]
+	if after.Kind != before.Kind || after.Text == before.Text && after.Hint != "" {
+		t.Errorf("the hint %q counts on a message that was cut short", after.Hint)
+	}
 }

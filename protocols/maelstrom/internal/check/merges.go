@@ -1,15 +1,13 @@
 package check
 
 import (
-	"maps"
 	"slices"
-	"strings"
 
-	"quorumlab/protocols/internal/recording"
 	"quorumlab/protocols/maelstrom/internal/trace"
 )
 
-// The methods in this file compute what a common wrong way of counting would give, and explain the read if it gives just that.
+// The methods in this file compute what a common wrong way of counting would give, and explain the read if it gives
+// just that.
 
 // decrementsIgnored finds that the read is the sum of the increments alone.
 func (c *wrongCounter) decrementsIgnored() explanation {
@@ -23,26 +21,33 @@ func (c *wrongCounter) decrementsIgnored() explanation {
 	}
 }
 
+// A sentTotal follows the sum of a node's own additions through its messages.
+type sentTotal struct {
+	sum     int64
+	pending []*trace.Op // the additions that are not in sum yet
+
+	peak    int64          // the highest sum that it sent, and at least 0
+	highest *trace.Message // the first that had the peak, or nil
+	last    *trace.Message // the first that brought the final sum to the node of the read, or nil
+}
+
 // peaksKept finds that the read adds up the highest total that each other node ever sent, and not its last.
 func (c *wrongCounter) peaksKept() explanation {
+	if !slices.ContainsFunc(c.adds, func(add *trace.Op) bool { return delta(add) < 0 }) {
+		return explanation{}
+	}
 	var excess, ownExcess int64
 	var e explanation
+	totals := c.sentTotals()
 	for _, node := range c.run.Nodes {
-		peak, highest, last := c.peakTotal(node)
-		final := total(c.addsAt[node])
+		t, final := totals[node], total(c.addsAt[node])
 		if node == c.read.Node {
-			ownExcess = peak - final
+			ownExcess = t.peak - final
 			continue
 		}
-		excess += peak - final
-		if peak <= final || last == nil || e.hint != "" {
-			continue
-		}
-		e.hint = "The read adds up each node's highest total, not its latest: merging with max discards decrements. " +
-			"Count increments and decrements separately."
-		e.citations = append(e.citations, landed(last.ID, "%s's total has fallen to %d, and it tells %s.", node, final, last.To))
-		if highest != nil {
-			e.citations = append(e.citations, sent(highest.ID, "%s sends its total, %d, to %s.", node, peak, highest.To))
+		excess += t.peak - final
+		if t.peak > final && t.last != nil && e.hint == "" {
+			e = c.fallenTotal(node, t)
 		}
 	}
 	if !c.sums.has(c.value-excess) && !c.sums.has(c.value-excess-ownExcess) {
@@ -51,106 +56,50 @@ func (c *wrongCounter) peaksKept() explanation {
 	return e
 }
 
-// peakTotal returns the highest sum of its own additions that a node sent, at least 0, with the first message that had it. It also
-// returns the first message that brought the node's final sum to the node of the read. Both messages can be nil.
-func (c *wrongCounter) peakTotal(node string) (peak int64, highest, last *trace.Message) {
-	var sum int64
-	adds := c.addsAt[node]
-	for m := range internalMessages(c.run, 0) {
-		if m.From != node || m.Fate != trace.Delivered {
-			continue
-		}
-		for ; len(adds) > 0 && c.arrival(adds[0]) <= m.Sent; adds = adds[1:] {
-			sum += delta(adds[0])
-		}
-		isLast := len(adds) == 0 && last == nil && m.To == c.read.Node
-		if sum <= peak && !isLast || !mentions(m.Body, func(n int64) bool { return n == sum }) {
-			continue
-		}
-		if isLast {
-			last = m
-		}
-		if sum > peak {
-			peak, highest = sum, m
-		}
+func (c *wrongCounter) fallenTotal(node string, t *sentTotal) explanation {
+	e := explanation{hint: "The read adds up each node's highest total, not its latest: " +
+		"merging with max discards decrements. " +
+		"Count increments and decrements separately."}
+	e.citations = append(e.citations, landed(t.last.ID,
+		"%s receives %s's latest total, %d, but its read still counts %d for %[2]s.",
+		t.last.To, node, t.sum, t.peak))
+	if t.highest != nil {
+		e.citations = append(e.citations, sent(t.highest.ID, "%s sends its total, %d, to %s.", node, t.peak, t.highest.To))
 	}
-	return peak, highest, last
-}
-
-// A maxCounter is a node that keeps one number, and merges it with another node's by taking the maximum.
-type maxCounter struct {
-	count int64
-	known map[string]int64 // the sum of each node's additions that a correct node would know of; copied before it changes
-}
-
-func (m maxCounter) add(node string, delta int64) maxCounter {
-	known := map[string]int64{}
-	maps.Copy(known, m.known)
-	known[node] += delta
-	return maxCounter{m.count + delta, known}
-}
-
-// merge also returns the count that a correct node would have.
-func (m maxCounter) merge(other maxCounter) (merged maxCounter, right int64) {
-	merged = maxCounter{max(m.count, other.count), map[string]int64{}}
-	maps.Copy(merged.known, m.known)
-	for node, sum := range other.known {
-		merged.known[node] = max(merged.known[node], sum)
-	}
-	for _, sum := range merged.known {
-		right += sum
-	}
-	return merged, right
-}
-
-// totalsMerged replays the run with a maxCounter for each node, and finds that this gives the read.
-func (c *wrongCounter) totalsMerged() explanation {
-	deltas := map[int]int64{}
-	for _, add := range c.adds {
-		deltas[add.Request] = delta(add)
-	}
-	var e explanation
-	nodes := map[string]maxCounter{}
-	inFlight := map[int]maxCounter{}
-	messages := c.run.Messages
-	for i, step := range c.run.Steps[:c.departure(c.read)+1] {
-		own := nodes[step.Host]
-		if received, ok := inFlight[step.Message]; ok && e.hint != "" {
-			nodes[step.Host] = maxCounter{count: max(own.count, received.count)}
-		} else if ok {
-			merged, right := own.merge(received)
-			if merged.count < right {
-				e = mergedTotals(c.run.Message(step.Message), own.count, received.count, right)
-			}
-			nodes[step.Host] = merged
-		} else if d := deltas[step.Message]; d != 0 && step.Kind == recording.Receive {
-			nodes[step.Host] = own.add(step.Host, d)
+	for _, add := range slices.Backward(effective(c.addsAt[node])) {
+		if delta(add) < 0 {
+			e.citations = append(e.citations, citeAdd(add))
+			break
 		}
-		delete(inFlight, step.Message)
-		for ; len(messages) > 0 && messages[0].Sent == i; messages = messages[1:] {
-			m, sender := &messages[0], nodes[messages[0].From]
-			arrives := m.Fate == trace.Delivered && namesNode(m.From) && namesNode(m.To)
-			if arrives && mentions(m.Body, func(n int64) bool { return n == sender.count }) {
-				inFlight[m.ID] = sender
-			}
-		}
-	}
-	if nodes[c.read.Node].count != c.value {
-		return explanation{}
 	}
 	return e
 }
 
-func namesNode(host string) bool { return strings.HasPrefix(host, "n") }
-
-func mergedTotals(m *trace.Message, own, received, right int64) explanation {
-	return explanation{
-		"The read is exactly what results if each node keeps one total and merges with max, which discards concurrent additions. " +
-			"Keep a separate count for each node.",
-		[]trace.Citation{
-			sent(m.ID, "%s sends its total, %d, to %s.", m.From, received, m.To),
-			landed(m.ID, "%s's own total is %d. The two nodes' additions sum to %d, but the maximum of their totals is %d.",
-				m.To, own, right, max(own, received)),
-		},
+func (c *wrongCounter) sentTotals() map[string]*sentTotal {
+	totals := map[string]*sentTotal{}
+	for _, node := range c.run.Nodes {
+		totals[node] = &sentTotal{pending: c.addsAt[node]}
 	}
+	for m := range internalMessages(c.run, 0) {
+		t := totals[m.From]
+		if t == nil || m.Fate != trace.Delivered {
+			continue
+		}
+		for len(t.pending) > 0 && c.arrival(t.pending[0]) <= m.Sent {
+			t.sum += delta(t.pending[0])
+			t.pending = t.pending[1:]
+		}
+		isLast := len(t.pending) == 0 && t.last == nil && m.To == c.read.Node
+		isPeak := t.sum > t.peak
+		if !isPeak && !isLast || !mentions(m.Body, func(n int64) bool { return n == t.sum }) {
+			continue
+		}
+		if isLast {
+			t.last = m
+		}
+		if isPeak {
+			t.peak, t.highest = t.sum, m
+		}
+	}
+	return totals
 }

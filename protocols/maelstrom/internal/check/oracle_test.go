@@ -9,8 +9,8 @@ import (
 	"quorumlab/protocols/maelstrom/internal/trace"
 )
 
-// A recordedVerdict is a history with the verdict of Maelstrom's own checkers (cb7f072, with Jepsen 0.3.7, Elle and Knossos). Most
-// histories have one corrupted response.
+// A recordedVerdict is a history with the verdict of Maelstrom's own checkers (cb7f072, with Jepsen 0.3.7, Elle and
+// Knossos). Most histories have one corrupted response.
 type recordedVerdict struct {
 	Name, Workload, Model string
 	Valid                 any      `json:"maelstrom_valid"`

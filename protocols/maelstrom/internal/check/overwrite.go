@@ -9,7 +9,8 @@ import (
 
 // The methods in this file find updates of a counter that were lost in a service.
 
-// overwritten finds the first write that replaced a value which its sender had not seen. It prefers writes that certainly took effect.
+// overwritten finds the first write that replaced a value which its sender had not seen. It prefers writes that
+// certainly took effect.
 func (c *wrongCounter) overwritten() explanation {
 	certain := func(write *serviceCall) bool { return !write.maybeIgnored && !write.current.maybeIgnored }
 	if why := c.firstOverwrite(certain); why.hint != "" {
@@ -52,16 +53,19 @@ func (c *wrongCounter) overwrites(key *serviceKey, write *serviceCall) explanati
 		if !differ(basis.value, victim.value) {
 			return explanation{}
 		}
-		e.hint = "Two read-then-write updates of one key overlapped, and the second erased the first. Use cas, and retry when it fails."
+		e.hint = "Two read-then-write updates of one key overlapped, and the second erased the first. " +
+			"Use cas, and retry when it fails."
 		if basis.request.Landed > victim.request.Landed {
-			e.hint = fmt.Sprintf("%s returned a stale value, and the write based on it erased an update. Use cas, and retry when it fails.", key.service)
+			e.hint = fmt.Sprintf("%s returned a stale value, and the write based on it erased an update. "+
+				"Use cas, and retry when it fails.", key.service)
 		}
 		reads := sent(basis.response.ID, "%s reads %s from %s.", node, shorten(basis.value), key)
 		if basis.value == absent {
 			reads.Text = fmt.Sprintf("%s reads %s, and is told that it does not exist.", node, key)
 		}
 		e.citations = append(e.citations, reads,
-			landed(write.request.ID, "%s writes %s, based on its read. This overwrites the %s, which that read did not see.", node, value, lost))
+			landed(write.request.ID, "%s writes %s, based on its read. This overwrites the %s, which that read did not see.",
+				node, value, lost))
 		return e
 	}
 	kill := findFault(c.run, "crash", node, victim.request.Sent, write.request.Sent)
@@ -70,12 +74,15 @@ func (c *wrongCounter) overwrites(key *serviceKey, write *serviceCall) explanati
 	if remembers || hasRead {
 		return explanation{}
 	}
-	e.hint = fmt.Sprintf("%s overwrote a value that it had not read. Update a shared key with cas, or give each node its own key.", node)
+	e.hint = fmt.Sprintf("%s overwrote a value that it had not read. "+
+		"Update a shared key with cas, or give each node its own key.", node)
 	if kill != never {
-		e.hint = fmt.Sprintf("After its restart, %s overwrote the stored value without having read it. Recover the count before writing.", node)
+		e.hint = fmt.Sprintf("After its restart, %s overwrote the stored value without having read it. "+
+			"Recover the count before writing.", node)
 		e.citations = append(e.citations, citeRestart(c.run, node, kill))
 	}
-	e.citations = append(e.citations, landed(write.request.ID, "%s overwrites it with %s, without having read the %s.", node, value, lost))
+	e.citations = append(e.citations, landed(write.request.ID, "%s overwrites it with %s, without having read the %s.",
+		node, value, lost))
 	return e
 }
 
@@ -90,7 +97,9 @@ const recentMax = 64
 
 // recentReads returns the last reads of a key that the sender of a write had the results of, the latest first.
 func recentReads(key *serviceKey, write *serviceCall) (reads []*serviceCall) {
-	n, _ := slices.BinarySearchFunc(key.reads, write.request.Sent, func(read *serviceCall, step int) int { return read.response.Sent - step })
+	n, _ := slices.BinarySearchFunc(key.reads, write.request.Sent, func(read *serviceCall, step int) int {
+		return read.response.Sent - step
+	})
 	for _, read := range slices.Backward(key.reads[max(0, n-recentMax):n]) {
 		if read.node() == write.node() && read.response.Fate == trace.Delivered && read.response.Landed <= write.request.Sent {
 			reads = append(reads, read)
@@ -99,8 +108,8 @@ func recentReads(key *serviceKey, write *serviceCall) (reads []*serviceCall) {
 	return reads
 }
 
-// basis returns the read from which a write's value was computed, or nil. That is the read that caused the write, or else the
-// latest one that the write exceeds by the delta of an addition in progress.
+// basis returns the read from which a write's value was computed, or nil. That is the read that caused the write, or
+// else the latest one that the write exceeds by the delta of an addition in progress.
 func (c *wrongCounter) basis(key *serviceKey, write *serviceCall) *serviceCall {
 	reads := recentReads(key, write)
 	if i := slices.IndexFunc(reads, func(read *serviceCall) bool { return read.response.ID == write.request.Cause }); i >= 0 {
@@ -134,11 +143,13 @@ func (c *wrongCounter) reordered() explanation {
 		}
 		if older.request.Type == "write" && differ(older.value, newer.value) {
 			return explanation{
-				fmt.Sprintf("%s had two writes of one key in flight, and the older arrived last. Wait for each write, or use cas.", older.node()),
+				fmt.Sprintf("%s had two writes of one key in flight, and the older arrived last. "+
+					"Wait for each write, or use cas.", older.node()),
 				[]trace.Citation{
 					sent(older.request.ID, "%s sends a write of %s to %s.", older.node(), shorten(older.value), key),
 					landed(newer.request.ID, "A later write, of %s, arrives first.", shorten(newer.value)),
-					landed(older.request.ID, "The write of %s arrives, and overwrites the newer value.", shorten(older.value)),
+					landed(older.request.ID, "The write of %s arrives, and overwrites the newer value.",
+						shorten(older.value)),
 				},
 			}
 		}

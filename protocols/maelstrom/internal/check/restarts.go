@@ -6,19 +6,20 @@ import (
 	"quorumlab/protocols/maelstrom/internal/trace"
 )
 
-// forgottenInKill finds that the read lacks exactly what killed nodes had acknowledged, or exactly what preceded its own node's kill.
+// forgottenInKill finds that the read lacks exactly what killed nodes had acknowledged, or exactly what preceded its
+// own node's kill.
 func (c *wrongCounter) forgottenInKill() explanation {
 	var all, own []*trace.Op
-	ownKill := c.lastKill(c.read.Node)
+	ownKill := c.kills[c.read.Node]
 	for _, node := range c.run.Nodes {
-		all = append(all, effective(c.arrivedBy(node, c.lastKill(node)))...)
+		all = append(all, effective(c.arrivedBy(node, c.kills[node]))...)
 		own = append(own, effective(c.arrivedBy(node, ownKill))...)
 	}
 	const advice = "A restarted node must recover its count, from storage or from other nodes."
 	if c.lacksExactly(all) {
 		return explanation{
 			"The read lacks exactly the additions that nodes acknowledged before they were killed. " + advice,
-			[]trace.Citation{citeAdd(all[0]), citeRestart(c.run, all[0].Node, c.lastKill(all[0].Node))},
+			[]trace.Citation{citeAdd(all[0]), citeRestart(c.run, all[0].Node, c.kills[all[0].Node])},
 		}
 	}
 	if c.lacksExactly(own) {
@@ -33,7 +34,7 @@ func (c *wrongCounter) forgottenInKill() explanation {
 // afterKill finds a node that was killed after it acknowledged an addition. That is only a possible cause.
 func (c *wrongCounter) afterKill() explanation {
 	for _, node := range append([]string{c.read.Node}, c.run.Nodes...) {
-		kill := c.lastKill(node)
+		kill := c.kills[node]
 		if adds := effective(c.arrivedBy(node, kill)); len(adds) > 0 {
 			return explanation{
 				fmt.Sprintf("%s was killed after it had acknowledged %s. Check that its count survives a restart, "+
@@ -45,14 +46,16 @@ func (c *wrongCounter) afterKill() explanation {
 	return explanation{}
 }
 
-// lastKill returns the step in which a node was last killed, or never.
-func (c *wrongCounter) lastKill(node string) int {
-	last := never
-	for {
-		next := findFault(c.run, "crash", node, last+1, len(c.run.Steps))
-		if next == never {
-			return last
-		}
-		last = next
+// lastKills returns the step in which each node was last killed, or never.
+func lastKills(run *trace.Run) map[string]int {
+	kills := map[string]int{}
+	for _, node := range run.Nodes {
+		kills[node] = never
 	}
+	for i, step := range run.Steps {
+		if step.Fault != nil && step.Fault.Verb == "crash" {
+			kills[step.Fault.Groups[0][0]] = i
+		}
+	}
+	return kills
 }

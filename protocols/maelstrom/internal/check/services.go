@@ -21,8 +21,8 @@ type serviceCall struct {
 	from    string       // the JSON that a cas expected
 	current *serviceCall // the last write or cas that had succeeded when the request arrived, or nil
 
-	// maybeIgnored marks a write to seq-kv of a value that the key had a little earlier. seq-kv can apply it to that old state, where
-	// it changes nothing, and the response is the same.
+	// maybeIgnored marks a write to seq-kv of a value that the key had a little earlier. seq-kv can apply it to that
+	// old state, where it changes nothing, and the response is the same.
 	maybeIgnored bool
 }
 

@@ -24,8 +24,8 @@ type element struct {
 	firstRead *trace.Op       // the read that returned it first, or nil
 	readAt    map[string]bool // the nodes whose reads returned it
 
-	// The last reads to begin that have and lack it, as indexes of set.reads, or never. Only reads that returned after the write's
-	// call count.
+	// The last reads to begin that have and lack it, as indexes of set.reads, or never. Only reads that returned after
+	// the write's call count.
 	lastPresent, lastAbsent int
 
 	lacking []*trace.Op // the final reads that lack it, and began after it was known
@@ -44,7 +44,8 @@ type set struct {
 	unwrittenValue any
 }
 
-// checkSet requires that every final read has every acknowledged value, and that Jepsen's set-full checker finds no lost value.
+// checkSet requires that every final read has every acknowledged value, and that Jepsen's set-full checker finds no
+// lost value.
 func checkSet(run *trace.Run, terms setTerms) Report {
 	s := newSet(run, terms)
 	if !slices.ContainsFunc(s.reads, func(op *trace.Op) bool { return op.Final }) {
@@ -139,8 +140,8 @@ func (s *set) lost() []*element {
 	return lost
 }
 
-// latency returns the stable latencies, or nil if no value is stable. A value is stable if the last read has it, and its latency
-// is the time from when it was known until the last read without it began, in whole milliseconds.
+// latency returns the stable latencies, or nil if no value is stable. A value is stable if the last read has it, and
+// its latency is the time from when it was known until the last read without it began, in whole milliseconds.
 func (s *set) latency() *Latency {
 	var latencies []time.Duration
 	for _, e := range s.elements {
@@ -168,10 +169,12 @@ func (s *set) unwritten() []trace.Finding {
 	}
 	f := trace.Finding{Severity: trace.Warning, Kind: "unwritten value"}
 	f.Text = fmt.Sprintf("%s's read returned %s, which no client had written", read.Node, value)
-	why := explanation{citations: []trace.Citation{sent(read.Response, "%s's response to a read includes %s.", read.Node, value)}}
+	why := explanation{citations: []trace.Citation{sent(read.Response, "%s's response to a read includes %s.",
+		read.Node, value)}}
 	if e := s.byText[trace.JSON(s.unwrittenValue)]; e != nil && e.write.Call <= read.Return {
 		f.Text = fmt.Sprintf("%s's read returned %s, although its %s failed", read.Node, value, s.write)
-		why.hint = "A definite error tells the client that its request had no effect. If it may have had one, return error 0 or 13."
+		why.hint = "A definite error tells the client that its request had no effect. " +
+			"If it may have had one, return error 0 or 13."
 		why.citations = append(why.citations,
 			sent(e.write.Response, "%s rejects %s with %s.", e.write.Node, value, showError(e.write.Out)))
 	}

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"slices"
 
 	"quorumlab/protocols/maelstrom/internal/trace"
@@ -16,8 +17,8 @@ type spread struct {
 	request *trace.Message            // the client's, which was delivered
 	first   map[string]*trace.Message // for each host that received the value, the earliest message that brought it
 
-	// copies has the messages with the value, in order of sending, but not those to a host that had it and does not lack it in
-	// the end.
+	// copies has the messages with the value, in order of sending, but not those to a host that had it and does not
+	// lack it in the end.
 	copies []*trace.Message
 	// clipped says that a message which could have been among the copies was cut short.
 	clipped bool
@@ -62,12 +63,25 @@ func (p *spread) had(host string, step int) bool {
 	return p.first[host] != nil && p.first[host].Landed <= step
 }
 
-// complete reports whether the copies account for every final read that has the value. If not, the nodes also send values in a form
-// that hides them, such as ranges, and a missing copy proves nothing.
+// complete reports whether the copies account for every final read that has the value. If not, the nodes also send
+// values in a form that hides them, such as ranges, and a missing copy proves nothing.
 func (p *spread) complete() bool {
 	return !p.clipped && !slices.ContainsFunc(p.reads, func(read *trace.Op) bool {
 		return read.Final && p.first[read.Node] == nil && p.has(read, p.text)
 	})
+}
+
+// lackingByFirstLoss returns the final reads that lack the value, in the order in which copies for their nodes were
+// first lost.
+func (p *spread) lackingByFirstLoss() []*trace.Op {
+	firstLoss := map[string]int{}
+	for _, m := range slices.Backward(p.copies) {
+		if wasLost(m) {
+			firstLoss[m.To] = m.Landed
+		}
+	}
+	step := func(read *trace.Op) int { return cmp.Or(firstLoss[read.Node], len(p.run.Steps)) }
+	return slices.SortedStableFunc(slices.Values(p.lacking), func(a, b *trace.Op) int { return step(a) - step(b) })
 }
 
 // copiesTo returns the copies that were sent to a host.
@@ -87,8 +101,8 @@ func (p *spread) lastReceipt(read *trace.Op) *trace.Message {
 	return last
 }
 
-// lastSighting returns the last read that returned the value at the node of a final read, and the next read there. Both are nil
-// if the node never returned it.
+// lastSighting returns the last read that returned the value at the node of a final read, and the next read there. Both
+// are nil if the node never returned it.
 func (p *spread) lastSighting(final *trace.Op) (with, without *trace.Op) {
 	without = final
 	for _, read := range slices.Backward(p.reads) {

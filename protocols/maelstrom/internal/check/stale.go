@@ -28,11 +28,13 @@ func (c *wrongCounter) stale() explanation {
 		if read == nil {
 			continue
 		}
-		write := read.current
+		write, older := read.current, "gets the older value "+shorten(read.value)
+		if read.value == absent {
+			older = "is told that it does not exist"
+		}
 		return explanation{staleHint(key), []trace.Citation{
 			landed(write.request.ID, "%s sets %s to %s.", write.node(), key, shorten(write.value)),
-			sent(read.response.ID, "%s later, %s reads that key and gets %s: a stale read.",
-				showTime(sentAt(c.run, read.response)-sentAt(c.run, write.response)), read.node(), shorten(read.value)),
+			sent(read.response.ID, "%s then reads that key and %s: a stale read.", read.node(), older),
 		}}
 	}
 	return explanation{}
@@ -46,8 +48,8 @@ func staleHint(key *serviceKey) string {
 		"Write a new value to any key before reading, or confirm the value with a cas."
 }
 
-// staleRead returns a stale read of a key that a node made for a client's successful read, or as its last before that. Otherwise it
-// returns nil.
+// staleRead returns a stale read of a key that a node made for a client's successful read, or as its last before that.
+// Otherwise it returns nil.
 func staleRead(run *trace.Run, key *serviceKey, op *trace.Op) *serviceCall {
 	arrival, departure := run.Message(op.Request).Landed, run.Message(op.Response).Sent
 	seen := false

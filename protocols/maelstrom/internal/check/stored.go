@@ -10,7 +10,7 @@ import (
 // The methods in this file explain why a final read lacks a value that reached a key-value service.
 
 func (p *spread) holds(call *serviceCall) bool {
-	return mentions([]byte(call.value+"}"), func(n int64) bool { return n == p.number })
+	return mentions([]byte(call.value+"}"), p.isValue)
 }
 
 // lastStore returns the index of the last write that put the value in a key, or never.
@@ -54,7 +54,8 @@ func (p *spread) staleInService(read *trace.Op) explanation {
 		}
 		return explanation{staleHint(key), []trace.Citation{
 			p.citeStore(key, stale.current),
-			sent(stale.response.ID, "%s reads that key and gets an older value, without %s: a stale read.", read.Node, p.text),
+			sent(stale.response.ID, "%s reads that key and gets an older value, without %s: a stale read.",
+				read.Node, p.text),
 		}}
 	}
 	return explanation{}

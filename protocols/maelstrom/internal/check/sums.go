@@ -6,7 +6,8 @@ import (
 	"quorumlab/protocols/maelstrom/internal/trace"
 )
 
-// sums are the values that a counter can have: the acknowledged additions, plus any subset of those with an unknown outcome.
+// sums are the values that a counter can have: the acknowledged additions, plus any subset of those with an unknown
+// outcome.
 type sums struct {
 	acknowledged int64
 	low, high    int64

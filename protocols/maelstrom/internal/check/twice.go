@@ -14,7 +14,8 @@ func (c *wrongCounter) countedTwice() explanation {
 		return explanation{}
 	}
 	e := explanation{hint: "The count grows beyond what clients added, so something is counted more than once."}
-	e.citations = append(e.citations, sent(read.Response, "%s's read returns %s, although the additions so far cannot go beyond %d.",
+	e.citations = append(e.citations, sent(read.Response,
+		"%s's read returns %s, although the additions so far cannot go beyond %d.",
 		read.Node, show(read.Out["value"]), bound))
 	if first, second := c.repeatedMessage(read); second != nil {
 		e.hint += " Make a repeated message harmless: give each addition an ID, or keep the highest total of each node."
@@ -22,14 +23,15 @@ func (c *wrongCounter) countedTwice() explanation {
 			landed(first.ID, "%s receives %s from %s.", first.To, shorten(payload(first)), first.From),
 			landed(second.ID, "%s receives the same from %s again, with no new addition behind it.", second.To, second.From))
 		if response := lostResponse(c.run, first); response != nil {
-			e.citations = append(e.citations, landed(response.ID, "%s's response is lost %s.", first.To, whyLost(c.run, response)))
+			e.citations = append(e.citations, landed(response.ID, "%s's response is lost %s.",
+				first.To, whyLost(c.run, response)))
 		}
 	}
 	return e
 }
 
-// firstExcess returns the first read that is above the sum of all increments requested by then, or below that of all decrements,
-// and that sum. The read is nil if there is none.
+// firstExcess returns the first read that is above the sum of all increments requested by then, or below that of all
+// decrements, and that sum. The read is nil if there is none.
 func (c *wrongCounter) firstExcess() (*trace.Op, int64) {
 	reads := succeeded(c.run, "read")
 	slices.SortStableFunc(reads, func(a, b *trace.Op) int { return cmp.Compare(a.Return, b.Return) })
@@ -49,13 +51,14 @@ func (c *wrongCounter) firstExcess() (*trace.Op, int64) {
 	return nil, 0
 }
 
-// repeatedMessage returns two messages with the same count that a node received from one sender before a read, if that is more
-// than the sender had additions of that delta. Otherwise it returns nil.
+// repeatedMessage returns two messages with the same count that a node received from one sender before a read, if that
+// is more than the sender had additions of that delta. Otherwise it returns nil.
 func (c *wrongCounter) repeatedMessage(read *trace.Op) (first, second *trace.Message) {
 	received := map[[2]string][]*trace.Message{}
 	for m := range internalMessages(c.run, 0) {
 		inTime := m.To == read.Node && m.Fate == trace.Delivered && m.Landed <= c.departure(read)
-		if !inTime || m.Clipped || !slices.Contains(c.run.Nodes, m.From) || !mentions(m.Body, func(n int64) bool { return n != 0 }) {
+		readable := inTime && !m.Clipped && namesNode(m.From)
+		if !readable || !mentions(m.Body, func(n int64) bool { return n != 0 }) {
 			continue
 		}
 		key := [2]string{m.From, payload(m)}

@@ -62,7 +62,8 @@ func whyError(run *trace.Run, op *trace.Op) explanation {
 	if id := run.Message(op.Response).Cause; id != 0 && run.Message(id).Type == "error" {
 		cause := run.Message(id)
 		e.hint = fmt.Sprintf("%s gave up after an error from %s.", op.Node, cause.From)
-		e.citations = append(e.citations, sent(id, "%s sends %s to %s.", cause.From, showError(trace.Decode(cause.Body)), op.Node))
+		e.citations = append(e.citations, sent(id, "%s sends %s to %s.",
+			cause.From, showError(trace.Decode(cause.Body)), op.Node))
 	} else if lost := lostWhileHandling(run, op); lost != nil {
 		e.hint = fmt.Sprintf("A message to %s was lost while %s handled the request.", lost.To, op.Node)
 		e.citations = append(e.citations, citeLoss(run, lost))
@@ -83,13 +84,14 @@ func whyTimedOut(run *trace.Run, op *trace.Op) explanation {
 	e := explanation{citations: []trace.Citation{silent}}
 	killed := findFault(run, "crash", op.Node, request.Landed, len(run.Steps))
 	if lost := lostWhileHandling(run, op); lost != nil {
-		e.hint = fmt.Sprintf("A message was lost while %s handled the request. Check whether it waits for the response forever.", op.Node)
+		e.hint = fmt.Sprintf("A message was lost while %s handled the request. "+
+			"Check whether it waits for the response forever.", op.Node)
 		e.citations = append(e.citations, citeLoss(run, lost))
 	} else if killed != never {
 		e.hint = fmt.Sprintf("%s had not responded when it was killed at %s.", op.Node, stepTime(run, killed))
 	} else {
-		e.hint = fmt.Sprintf("Check that every path through the %s handler sends a response, with in_reply_to set to the request's msg_id.",
-			op.Type())
+		e.hint = fmt.Sprintf("Check that every path through the %s handler sends a response, "+
+			"with in_reply_to set to the request's msg_id.", op.Type())
 	}
 	return e
 }

@@ -22,7 +22,8 @@ func (p *spread) late(read *trace.Op) explanation {
 		e := explanation{hint: fmt.Sprintf("The value was still on its way to %s at the final read: it spreads too slowly. "+
 			"Send it sooner, or over fewer hops.", read.Node)}
 		e.citations = append(e.citations,
-			sent(m.ID, "%s sends %s to %s, %s after the %s. It does not arrive before the final read.", m.From, p.text, m.To, age, p.set.write))
+			sent(m.ID, "%s sends %s to %s, %s after the %s. It does not arrive before the final read.",
+				m.From, p.text, m.To, age, p.set.write))
 		if receipt := p.first[m.From]; receipt != p.request {
 			e.citations = append(e.citations, p.citeReceipt(receipt))
 		}
@@ -53,23 +54,36 @@ func (p *spread) notRetried(read *trace.Op) explanation {
 		}
 		e.citations = append(e.citations, loss)
 	}
-	if receipt := p.first[last.From]; receipt != p.request {
-		e.citations = append(e.citations, p.citeReceipt(receipt))
+	for _, m := range p.lossesElsewhere(read.Node, lossesCitedMax-len(losses)) {
+		e.citations = append(e.citations, landed(m.ID, "%s's copy of %s for %s is lost %s.",
+			m.From, p.text, m.To, whyLost(p.run, m)))
 	}
+	e.citations = append(e.citations, p.citeReceipt(p.first[last.From]))
 	return e
+}
+
+// lossesElsewhere returns the first lost copies, up to a limit, for other hosts that never got the value. They could
+// have passed it on.
+func (p *spread) lossesElsewhere(except string, limit int) (losses []*trace.Message) {
+	for _, m := range p.copies {
+		if len(losses) < limit && wasLost(m) && m.To != except && p.first[m.To] == nil {
+			losses = append(losses, m)
+		}
+	}
+	return losses
 }
 
 // retryHint says how the sender of the last lost copy stopped. The fault ended in the step recovered, which can be never.
 func (p *spread) retryHint(losses []*trace.Message, recovered int) string {
 	last := losses[len(losses)-1]
 	attempts := slices.DeleteFunc(slices.Clone(losses), func(m *trace.Message) bool { return m.From != last.From })
+	if kill := findFault(p.run, "crash", last.From, last.Sent, recovered); kill != never {
+		return fmt.Sprintf("%s could not reach %s, was killed at %s, and did not send %s again after its restart.",
+			last.From, last.To, stepTime(p.run, kill), p.text)
+	}
 	if len(attempts) == 1 {
 		return fmt.Sprintf("%s sent %s to %s once, and never retried after that message was lost. "+
 			"Resend each value until its receiver acknowledges it.", last.From, p.text, last.To)
-	}
-	if kill := findFault(p.run, "crash", last.From, last.Sent, recovered); kill != never {
-		return fmt.Sprintf("%s sent %s to %s %d times, was killed at %s, and did not resume after its restart.",
-			last.From, p.text, last.To, len(attempts), stepTime(p.run, kill))
 	}
 	return fmt.Sprintf("%s sent %s to %s %d times in %s, and stopped before the fault ended. "+
 		"Keep retrying until the receiver acknowledges it.",
@@ -93,7 +107,8 @@ func (p *spread) notForwarded(*trace.Op) explanation {
 	e := explanation{hint: fmt.Sprintf("%s never forwarded %s: it sent nothing to any other node afterwards. "+
 		"Each value must reach every node.", origin, p.text)}
 	if others > 0 {
-		e.hint = fmt.Sprintf("%s never forwarded %s: it is not in the %s that %[1]s sent afterwards. Check how it picks the values to send.",
+		e.hint = fmt.Sprintf("%s never forwarded %s: "+
+			"it is not in the %s that %[1]s sent afterwards. Check how it picks the values to send.",
 			origin, p.text, showCount(others, "message"))
 	}
 	e.citations = append(e.citations, landed(p.request.ID, "%s receives %s from %s, and never sends it to another node.",
@@ -123,7 +138,8 @@ func (p *spread) notRelayed(read *trace.Op) explanation {
 }
 
 func (p *spread) notPassedOn(receipt *trace.Message, target string) explanation {
-	hint := fmt.Sprintf("The nodes that had %s never sent it to the rest. Check which nodes each value is forwarded to.", p.text)
+	hint := fmt.Sprintf("The nodes that had %s never sent it to the rest. Check which nodes each value is forwarded to.",
+		p.text)
 	if !slices.ContainsFunc(p.copies, func(m *trace.Message) bool { return m.From != p.request.To }) {
 		hint = fmt.Sprintf("%s sent %s to only some nodes, and they did not pass it on. "+
 			"A node must also forward the new values that it gets from other nodes.", p.request.To, p.text)

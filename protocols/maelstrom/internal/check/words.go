@@ -24,7 +24,7 @@ func shorten(text string) string {
 	return string(runes[:shownMax/2]) + "…" + string(runes[len(runes)-shownMax/2+1:])
 }
 
-// showTime returns a time or a duration with three significant digits or so: "0.4ms", "120ms" or "12.35s".
+// showTime returns a duration with three significant digits or so: "0.4ms", "120ms" or "12.35s".
 func showTime(d time.Duration) string {
 	if d < time.Second {
 		return strconv.FormatFloat(float64(d.Round(100*time.Microsecond))/1e6, 'f', -1, 64) + "ms"
