@@ -7,7 +7,7 @@ import (
 )
 
 // batchDelay is how long an item waits for others to join its batch. A longer delay trades latency for fewer messages.
-const batchDelay = 100 * time.Millisecond
+const batchDelay = 50 * time.Millisecond
 
 // An outbox sends items to other nodes in batches, and retries until each batch is acknowledged. So an item can arrive
 // more than once, and out of order.
