@@ -39,7 +39,7 @@ func TestAValueLostWithinANodeCitesItsArrival(t *testing.T) {
 				}
 			})
 		},
-		hint: "exactly the list that", cites: "broadcast_ok (gossip )?gossip read_ok",
+		hint: "exactly a list that", cites: "broadcast_ok (gossip )?gossip read_ok",
 		verify: func(cited []citedMessage) bool { return cited[len(cited)-2].To == cited[len(cited)-1].From },
 	}, {
 		name: "forgotten in a kill", program: retrying(100), nemesis: "kill",

@@ -29,10 +29,10 @@ func (p *spread) replaced(read *trace.Op) explanation {
 		if len(p.carriers) == 0 && mentions(first.Body, p.isValue) { // otherwise it would have been the last receipt
 			continue
 		}
-		e := explanation{hint: fmt.Sprintf("%s's final read is exactly the list that %s sent it, "+
+		e := explanation{hint: fmt.Sprintf("%s's final read is exactly a list that a peer sent it, "+
 			"without the %s that it had received. "+
-			"Check that it merges a peer's set with its own, and does not replace it.", read.Node, last.From, p.text)}
-		e.citations = append(e.citations, landed(first.ID, "%s receives %s from %s, which lacks %s.",
+			"Check that it merges a peer's set with its own, and does not replace it.", read.Node, p.text)}
+		e.citations = append(e.citations, landed(first.ID, "%s receives %s from %s. That list lacks %s.",
 			first.To, shorten(payload(first)), first.From, p.text))
 		if receipt != p.request {
 			e.citations = append(e.citations, p.citeReceipt(receipt))
