@@ -22,15 +22,19 @@ func IsGoBinary(path string) bool {
 	return err == nil
 }
 
-// Build compiles the main package in packageDir to the file out, for WASI or for this machine. The result depends neither on where
-// the folder is nor on its state in version control. Errors quote the compiler.
-func Build(ctx context.Context, packageDir, out string, forWASI bool) error {
-	dir, dirErr := filepath.Abs(packageDir)
+// Build compiles a main package, given as its folder or its only file, to the file out, for WASI or for this machine. The result
+// depends neither on where the folder is nor on its state in version control. Errors quote the compiler.
+func Build(ctx context.Context, source, out string, forWASI bool) error {
+	dir, dirErr := filepath.Abs(source)
 	out, outErr := filepath.Abs(out)
 	if err := errors.Join(dirErr, outErr); err != nil {
 		return err
 	}
-	err := build(ctx, wasi.Go{Dir: dir, Env: os.Environ()}, out, forWASI)
+	target := "."
+	if info, err := os.Stat(dir); err == nil && !info.IsDir() {
+		dir, target = filepath.Dir(dir), "./"+filepath.Base(dir)
+	}
+	err := build(ctx, wasi.Go{Dir: dir, Env: os.Environ()}, target, out, forWASI)
 	failure, ran := errors.AsType[*wasi.Error](err)
 	switch {
 	case err == nil:
@@ -38,38 +42,40 @@ func Build(ctx context.Context, packageDir, out string, forWASI bool) error {
 	case ctx.Err() != nil:
 		return ctx.Err()
 	case errors.Is(err, exec.ErrNotFound):
-		return fmt.Errorf("cannot build %s: the go command is not in PATH; install Go, or name a compiled program", packageDir)
+		return fmt.Errorf("cannot build %s: the go command is not in PATH; install Go, or name a compiled program", source)
+	case ran && strings.Contains(failure.Output, "main redeclared"):
+		return fmt.Errorf("cannot build %s: several of its files have a main function; name one of them", source)
 	case ran && failure.Output != "":
-		return fmt.Errorf("cannot build %s:\n%s", packageDir, failure.Output)
+		return fmt.Errorf("cannot build %s:\n%s", source, failure.Output)
 	}
-	return fmt.Errorf("cannot build %s: %w", packageDir, err)
+	return fmt.Errorf("cannot build %s: %w", source, err)
 }
 
-func build(ctx context.Context, goCommand wasi.Go, out string, forWASI bool) error {
+func build(ctx context.Context, goCommand wasi.Go, target, out string, forWASI bool) error {
 	native := goCommand.With("GOOS="+runtime.GOOS, "GOARCH="+runtime.GOARCH)
 	if !forWASI {
-		if _, err := dependencies(ctx, native); err != nil {
+		if _, err := dependencies(ctx, native, target); err != nil {
 			return err
 		}
-		return native.Compile(ctx, out, ".", "build")
+		return native.Compile(ctx, out, target, "build")
 	}
-	err := buildForWASI(ctx, goCommand.ForWASI(), out)
+	err := buildForWASI(ctx, goCommand.ForWASI(), target, out)
 	failure, ok := errors.AsType[*wasi.Error](err)
 	if !ok || failure.Package() == "" {
 		return err
 	}
 	// An ordinary compile error is not to be blamed on WASI.
-	if err := native.Compile(ctx, os.DevNull, ".", "build"); err != nil {
+	if err := native.Compile(ctx, os.DevNull, target, "build"); err != nil {
 		return err
 	}
 	return fmt.Errorf("package %s does not compile for WASI (GOOS=wasip1), which virtual time needs\n%s",
 		failure.Package(), failure.Output)
 }
 
-// dependencies lists all that the folder's package imports, directly or not. It refuses a library, for which go build would write
+// dependencies lists all that the target imports, directly or not. It refuses a library, for which go build would write
 // an archive, and leaves other errors to the compiler.
-func dependencies(ctx context.Context, goCommand wasi.Go) ([]string, error) {
-	listing, err := goCommand.Run(ctx, "list", "-e", "-buildvcs=false", "-race=false", "-json=Name,Deps", ".")
+func dependencies(ctx context.Context, goCommand wasi.Go, target string) ([]string, error) {
+	listing, err := goCommand.Run(ctx, "list", "-e", "-buildvcs=false", "-race=false", "-json=Name,Deps", target)
 	if err != nil {
 		return nil, err
 	}
@@ -86,16 +92,16 @@ func dependencies(ctx context.Context, goCommand wasi.Go) ([]string, error) {
 	return p.Deps, nil
 }
 
-func buildForWASI(ctx context.Context, goCommand wasi.Go, out string) error {
-	imported, err := dependencies(ctx, goCommand)
+func buildForWASI(ctx context.Context, goCommand wasi.Go, target, out string) error {
+	imported, err := dependencies(ctx, goCommand, target)
 	if err != nil {
 		return err
 	}
 	compile := func(command ...string) error {
 		if slices.Contains(imported, "os/signal") {
-			return buildWithoutSignals(ctx, goCommand, out, command)
+			return buildWithoutSignals(ctx, goCommand, target, out, command)
 		}
-		return goCommand.Compile(ctx, out, ".", command...)
+		return goCommand.Compile(ctx, out, target, command...)
 	}
 	err = compile("build")
 	if failure, ok := errors.AsType[*wasi.Error](err); !ok || !strings.Contains(failure.Output, "github.com/sirupsen/logrus") {

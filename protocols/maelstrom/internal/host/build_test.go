@@ -110,3 +110,11 @@ func TestIsGoBinaryRecognizesOnlyGoPrograms(t *testing.T) {
 		wantEqual(t, IsGoBinary(path), false)
 	}
 }
+
+func TestOneOfSeveralProgramsInAFolderBuilds(t *testing.T) {
+	dir := folderWith(t, map[string]string{"cmd/echo.go": emptyProgram, "cmd/kafka.go": emptyProgram})
+	_, err := buildModule(t, filepath.Join(dir, "cmd", "echo.go"))
+	must(t, err)
+	_, err = buildModule(t, filepath.Join(dir, "cmd"))
+	wantText(t, err, "name one of them")
+}

@@ -8,6 +8,7 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"path/filepath"
 	"runtime"
 	"strings"
 	"syscall"
@@ -61,6 +62,13 @@ func readHead(path string) []byte {
 	head := make([]byte, 256)
 	n, _ := io.ReadFull(f, head) // a short file is no error here
 	return head[:n]
+}
+
+// mayBeShellScript reports whether a file is text without a #! line, and its name suggests no other language.
+func mayBeShellScript(path string) bool {
+	head, extension := readHead(path), filepath.Ext(path)
+	isText := len(head) > 0 && !bytes.Contains(head, []byte{0}) && !bytes.Contains(head, []byte("#!"))
+	return isText && (extension == "" || extension == ".sh")
 }
 
 func explainShebang(head []byte, err error) error {

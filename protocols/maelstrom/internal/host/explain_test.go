@@ -28,7 +28,7 @@ func TestStartSaysWhyAFileCannotRun(t *testing.T) {
 		{foreignELF, 0o755, "built for Linux or BSD on ia_64"},
 		{"\x00asm\x01\x00\x00\x00", 0o644, "WebAssembly"},
 	} {
-		path := filepath.Join(dir, fmt.Sprint(i))
+		path := filepath.Join(dir, fmt.Sprint(i, ".py"))
 		must(t, os.WriteFile(path, []byte(c.text), c.mode))
 		_, err := Command{Path: path}.Start(nil)
 		wantText(t, err, "cannot start "+path, c.want)

@@ -19,6 +19,8 @@ const StepLimit = 10 * time.Second
 //
 // A call that stalls or is canceled ends the child, and with it all guests. Reset starts another.
 type Module struct {
+	Variables []string // the names of this process's environment variables that its guests get
+
 	load      frame // the first request to each child; it has the code, so the file may change or go
 	stepLimit time.Duration
 	child     *child // nil after it ended
@@ -33,14 +35,14 @@ func Load(ctx context.Context, wasmPath string, args []string) (*Module, error) 
 	if err != nil {
 		return nil, fmt.Errorf("cannot load the module: %w", err)
 	}
-	var packed []byte
 	for _, arg := range args {
 		if strings.Contains(arg, "\x00") {
 			return nil, fmt.Errorf("the argument %q has a zero byte", arg)
 		}
-		packed = append(packed, arg+"\x00"...)
 	}
-	m := &Module{load: frame{op: opLoad, parts: [3][]byte{code, packed}}, stepLimit: StepLimit}
+	variables, names := variablesFor(code, os.Environ())
+	m := &Module{Variables: names, stepLimit: StepLimit}
+	m.load = frame{op: opLoad, parts: [3][]byte{code, packStrings(args), packStrings(variables)}}
 	m.busy = map[uint64]time.Duration{}
 	if err := m.Reset(ctx); err != nil {
 		return nil, fmt.Errorf("cannot load %s: %w", wasmPath, err)

@@ -13,7 +13,7 @@ import (
 
 // buildWithoutSignals builds with an overlay for package os/signal. WASI has no signals, and the goroutine that waits for them spins,
 // so that standard input is never polled. The overlay does not start that goroutine, and signal.Stop does not wait for it.
-func buildWithoutSignals(ctx context.Context, goCommand wasi.Go, out string, command []string) error {
+func buildWithoutSignals(ctx context.Context, goCommand wasi.Go, target, out string, command []string) error {
 	temp, err := os.MkdirTemp("", "quorumlab-overlay-")
 	if err != nil {
 		return err
@@ -39,7 +39,7 @@ func buildWithoutSignals(ctx context.Context, goCommand wasi.Go, out string, com
 	if err != nil {
 		return err
 	}
-	return goCommand.Compile(ctx, out, ".", append(command, "-overlay="+overlay)...)
+	return goCommand.Compile(ctx, out, target, append(command, "-overlay="+overlay)...)
 }
 
 // replaceableRoot returns a GOROOT whose files an overlay may replace, and the go command that uses it. A toolchain that the go

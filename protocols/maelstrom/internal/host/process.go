@@ -11,6 +11,7 @@ import (
 	"strings"
 	"sync"
 	"sync/atomic"
+	"syscall"
 	"time"
 
 	"quorumlab/protocols/maelstrom/internal/node"
@@ -52,7 +53,11 @@ func (c Command) Start(report func(node.Output)) (node.Process, error) {
 	p.cmd.Env = append(p.cmd.Environ(), "PYTHONUNBUFFERED=1")
 	started := make(chan error)
 	go p.run(started)
-	if err := <-started; err != nil {
+	err := <-started
+	if errors.Is(err, syscall.ENOEXEC) && mayBeShellScript(c.Path) { // Java, and so Maelstrom, gives such a file to the shell
+		return Command{Path: "/bin/sh", Args: append([]string{c.Path}, c.Args...), Dir: c.Dir}.Start(report)
+	}
+	if err != nil {
 		return nil, fmt.Errorf("cannot start %s: %w", c.Path, c.explain(err))
 	}
 	return p, nil

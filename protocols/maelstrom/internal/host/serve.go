@@ -7,7 +7,6 @@ import (
 	"os"
 	"runtime"
 	"strconv"
-	"strings"
 	"time"
 
 	"quorumlab/protocols/maelstrom/internal/host/guest"
@@ -82,8 +81,7 @@ func (s *server) handle(request frame) (response frame, err error) {
 	g := s.guests[request.guest]
 	switch request.op {
 	case opLoad:
-		args := strings.Split(string(request.parts[1]), "\x00")
-		s.machine, err = guest.NewMachine(request.parts[0], args[:len(args)-1])
+		s.machine, err = guest.NewMachine(request.parts[0], unpackStrings(request.parts[1]), unpackStrings(request.parts[2]))
 	case opReset:
 		for _, g := range s.guests {
 			g.Kill()

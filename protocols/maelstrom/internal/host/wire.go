@@ -4,11 +4,12 @@ import (
 	"bufio"
 	"encoding/binary"
 	"io"
+	"strings"
 )
 
 // The requests of a Module to its child. Each gets one response.
 const (
-	opLoad  = iota // parts: the module's code, and its arguments, each ended by a zero byte
+	opLoad  = iota // parts: the module's code, its arguments and its environment; see packStrings
 	opReset        // no fields
 	opStart        // guest; time is the epoch in Unix nanoseconds; parts: the seed
 	opStep         // guest; time is now; parts: the input
@@ -73,4 +74,17 @@ func (w *wire) receive() (frame, error) {
 		}
 	}
 	return f, nil
+}
+
+// packStrings makes one part of a frame from strings that have no zero byte.
+func packStrings(list []string) (packed []byte) {
+	for _, s := range list {
+		packed = append(packed, s+"\x00"...)
+	}
+	return packed
+}
+
+func unpackStrings(packed []byte) []string {
+	list := strings.Split(string(packed), "\x00")
+	return list[:len(list)-1]
 }

@@ -36,10 +36,10 @@ type Machine struct {
 	collector collector
 }
 
-// NewMachine compiles a module. Its guests get args after their program name.
-func NewMachine(code []byte, args []string) (*Machine, error) {
+// NewMachine compiles a module. Its guests get args after their program name, and env after a few fixed variables.
+func NewMachine(code []byte, args, env []string) (*Machine, error) {
 	// A guest sees the same names on every machine, because even their lengths can change a run.
-	m := &Machine{args: append([]string{"node"}, args...), env: []string{"PWD=/", "HOME=/", "TMPDIR=/tmp"}}
+	m := &Machine{args: append([]string{"node"}, args...), env: append([]string{"PWD=/", "HOME=/", "TMPDIR=/tmp"}, env...)}
 	if err := m.compile(code); err != nil {
 		return nil, err
 	}

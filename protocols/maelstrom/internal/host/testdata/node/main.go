@@ -42,6 +42,8 @@ func run(name, argument string) {
 		fmt.Fprintln(os.Stderr, argument)
 	case "args":
 		fmt.Printf("%q\n", os.Args[1:])
+	case "settings":
+		fmt.Println(os.Getenv("BATCH_DELAY"), os.Getenv(argument))
 	case "env":
 		fmt.Println(os.Getenv(argument))
 	case "pwd":
