@@ -108,7 +108,7 @@ func (t *tester) reportRun(activity string, now, timeLimit time.Duration, messag
 	}
 	phase := fmt.Sprintf("%.0f of %.4g s", now.Seconds(), timeLimit.Seconds())
 	if now > timeLimit {
-		phase = "waiting for the nodes to settle"
+		phase = "waiting for the last responses"
 	}
 	t.report(fmt.Sprintf("%s: %s, %d messages", activity, phase, messages))
 }

@@ -81,12 +81,23 @@ func (t *tester) result(s *summary, a *attempt) *Result {
 	return r
 }
 
+// A run with more messages than these, in all and for each operation, may have failed because of them.
+const stormMessages, stormPerOp = 20_000, 200
+
 func (t *tester) notesOn(s *summary, a *attempt, excerpt bool) (notes []string) {
 	if a.timeLimit < t.TimeLimit && len(a.Messages) < s.failedWith {
 		notes = append(notes, fmt.Sprintf("The failure was shortened from %d messages to %d.", s.failedWith, len(a.Messages)))
 	}
 	if a.decisive == nil && s.passed < s.runs {
 		notes = append(notes, fmt.Sprintf("%d of the %d seeds were not checked: %s.", s.runs-s.passed, s.runs, engine.Plain(s.uncheckedReason)))
+	}
+	if storm := len(a.Messages) > stormMessages && len(a.Messages) > stormPerOp*len(a.Ops); storm && a.decisive != nil && a.Stopped == nil {
+		busiest, count := a.BusiestType()
+		notes = append(notes, fmt.Sprintf("The nodes may be answering each other in a loop: %d operations took %d messages, %d of type %.60q.",
+			len(a.Ops), len(a.Messages), count, busiest))
+	}
+	if t.module != nil && len(t.module.Variables) > 0 {
+		notes = append(notes, "The nodes got these environment variables: "+strings.Join(t.module.Variables, ", ")+".")
 	}
 	if excerpt {
 		notes = append(notes, fmt.Sprintf("The recording is an excerpt of the run's %d messages.", len(a.Messages)))

@@ -226,3 +226,22 @@ func TestErrorsAndTimeoutsGetJepsensOutcomes(t *testing.T) {
 		}
 	}
 }
+
+func TestAServiceDoesNotAnswerAResponse(t *testing.T) {
+	answersEverything := func(n *fakeNode, message trace.Object) {
+		switch {
+		case message["src"] == trace.LinKV:
+			n.reply(message, trace.Object{"type": "error", "code": 10})
+		case bodyOf(message)["type"] == "init":
+			n.send(trace.LinKV, trace.Object{"type": "write", "key": 1, "value": 1, "msg_id": 1})
+			fallthrough
+		default:
+			chatty(n, message)
+		}
+	}
+	run := mustRun(t, configOf(answersEverything, 1))
+	fromService := slices.DeleteFunc(run.Messages, func(m trace.Message) bool { return m.From != trace.LinKV })
+	if len(fromService) != 1 {
+		t.Errorf("lin-kv sent %d messages, want only write_ok", len(fromService))
+	}
+}

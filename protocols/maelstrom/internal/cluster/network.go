@@ -158,7 +158,7 @@ func (w *world) serve(p *packet) {
 		w.step(trace.Step{Kind: recording.Start, Host: p.dest})
 	}
 	w.receive(p)
-	if w.services[p.src] != nil { // two services would answer each other's errors forever
+	if isRequest := p.inReplyTo == "" && p.bodyType != "error"; !isRequest { // a node might answer our error with another, forever
 		return
 	}
 	request := trace.Decode(p.body)

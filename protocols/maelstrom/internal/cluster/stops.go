@@ -3,7 +3,6 @@ package cluster
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -154,16 +153,12 @@ func historyTooLarge() trace.Finding {
 }
 
 func (w *world) tooManyMessages() trace.Finding {
-	counts := map[string]int{}
-	for i := range w.run.Messages {
-		counts[w.run.Messages[i].Type]++
-	}
-	busiest := slices.MaxFunc(slices.Sorted(maps.Keys(counts)), func(a, b string) int { return cmp.Compare(counts[a], counts[b]) })
+	busiest, count := w.run.BusiestType()
 	return trace.Finding{
 		Severity: trace.NotChecked,
 		Kind:     TooManyMessages,
 		Text: fmt.Sprintf("the run reached the limit of %d messages after %.1f s, and %d of them have the type %s",
-			w.MessagesMax, w.now.Seconds(), counts[busiest], quote(busiest)),
+			w.MessagesMax, w.now.Seconds(), count, quote(busiest)),
 		Hint: "Look for messages that are forwarded or retried forever, or lower --rate or --time-limit.",
 	}
 }

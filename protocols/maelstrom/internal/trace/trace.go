@@ -44,6 +44,19 @@ type Run struct {
 // Message returns the message with an ID, which must exist.
 func (r *Run) Message(id int) *Message { return &r.Messages[id-1] }
 
+// BusiestType returns the commonest type of message in a run that has some, and how many have it.
+func (r *Run) BusiestType() (name string, count int) {
+	counts := map[string]int{}
+	for i := range r.Messages {
+		kind := r.Messages[i].Type
+		counts[kind]++
+		if counts[kind] > count {
+			name, count = kind, counts[kind]
+		}
+	}
+	return name, count
+}
+
 // A Step is one cause of what a host did, or one fault. Its kinds are those of a recording:
 //
 //   - Start and Wake set Host. A service starts just before it receives its first message.
