@@ -10,7 +10,7 @@ import (
 // engineBenchmarks need no browser.
 func engineBenchmarks(t *goTests) []benchmark {
 	return []benchmark{{"kernel", t.kernel}, {"native-search", t.search}, {"native-python", t.python}, {"native-seeds", t.seeds},
-		{"simtest", t.simtest}}
+		{"simtest", t.simtest}, {"maelstrom", t.maelstrom}}
 }
 
 // kernel compares the simulator with a bare loop over etcd/raft.

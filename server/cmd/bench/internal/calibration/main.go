@@ -1,5 +1,3 @@
-//go:build js && wasm
-
 // Command calibration is the fixed workload to which the benchmarks compare the shipped modules. Like an engine, it
 // allocates, looks up, sorts and encodes. It imports nothing from Quorumlab, so no change to the product affects it.
 //
@@ -10,7 +8,6 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
-	"syscall/js"
 )
 
 type entry struct {
@@ -42,9 +39,4 @@ func work() (sum uint32) {
 		}
 	}
 	return sum
-}
-
-func main() {
-	js.Global().Set("calibrate", js.FuncOf(func(js.Value, []js.Value) any { return work() }))
-	select {}
 }
