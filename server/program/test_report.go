@@ -65,7 +65,7 @@ func (m *Main) playerPage(ctx context.Context, recording string) ([]byte, error)
 // results do, because projects already ignore that folder.
 func (r *testReport) save(path string, page []byte) error {
 	if path == "" {
-		path = filepath.Join("store", "quorumlab", fmt.Sprintf("%s-%d.txt", r.Workload, r.Seed))
+		path = filepath.Join("store", "quorumlab", r.fileName())
 	}
 	base := strings.TrimSuffix(strings.TrimSuffix(path, ".html"), ".txt")
 	if strings.HasSuffix(path, ".html") {
@@ -83,6 +83,14 @@ func (r *testReport) save(path string, page []byte) error {
 	}
 	r.Page = base + ".html"
 	return nil
+}
+
+// fileName keeps a pass from replacing the failure that came before the fix.
+func (r *testReport) fileName() string {
+	if r.Finding == nil {
+		return r.Workload + "-passed.txt"
+	}
+	return fmt.Sprintf("%s-%d.txt", r.Workload, r.Seed)
 }
 
 func (r *testReport) text() string {
@@ -110,7 +118,7 @@ func (r *testReport) text() string {
 		fmt.Fprintf(&b, "saved:  %s\n", r.Path)
 	}
 	fmt.Fprintf(&b, "repeat: %s\n", r.Repeat)
-	if r.Time == "real" && r.Finding != nil {
+	if r.Time == "real" {
 		b.WriteString("        In real time the seed fixes the runner's choices, but not the timing.\n")
 	}
 	return b.String()
