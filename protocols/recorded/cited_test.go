@@ -27,6 +27,7 @@ This is an excerpt, with 3 of the run's 3 messages.
 4ms n0 n1: The copy is lost.
 It opens at 3ms, cited: true`
 	for text, want := range map[string]string{
+		strings.Replace(failed, "n1 lacks", "a read lacks", 1): "Failed: " + strings.Replace(explanation, "n1 lacks", "A read lacks", 1),
 		failed: "Failed: " + explanation,
 		strings.Replace(failed, "  fail", "  abort", 1): "Not checked: " + explanation,
 		strings.Replace(passed, "excerpt 3\n", "", 1) + "9s end\n": "Passed: No failure in this run.\n" +

@@ -167,14 +167,23 @@ func (r *replay) paragraphs(text string) string {
 	if r.Checker == "" {
 		return text
 	}
-	if text != "" && !strings.HasSuffix(text, ".") {
-		text += "."
-	}
-	text = joined(text, "\n", engine.Plain(r.Explanation.Hint))
+	text = joined(r.sentence(text), "\n", engine.Plain(r.Explanation.Hint))
 	if r.ExcerptOf > 0 {
 		text += say.Sprintf("\nThis is an excerpt, with %d of the run's %s.", len(r.Messages), say.Count(r.ExcerptOf, "message", "messages"))
 	}
 	return strings.TrimPrefix(text, "\n")
+}
+
+// sentence gives a text a period, and a capital letter unless it starts with a name, such as n1 or init_ok.
+func (r *replay) sentence(text string) string {
+	if text == "" {
+		return ""
+	}
+	first, _, _ := strings.Cut(text, " ")
+	if strings.Trim(first, "abcdefghijklmnopqrstuvwxyz") == "" && r.byName[first] == nil {
+		text = capital(text)
+	}
+	return strings.TrimSuffix(text, ".") + "."
 }
 
 type counter struct {

@@ -13,12 +13,6 @@ const OTHER = 720;
 
 const known = new Map<string, number>();
 
-/** A text of at most so many characters. It keeps both ends, since names often differ only in their last characters. */
-export function shortened(text: string, most: number): string {
-  const tail = Math.floor(most / 3);
-  return text.length > most ? `${text.slice(0, most - tail - 1)}…${text.slice(-tail)}` : text;
-}
-
 /** The width in pixels of a text in the figure's sans. */
 export function textWidth(text: string, size: number, bold = false): number {
   const key = bold ? `b${text}` : text;

@@ -7,7 +7,6 @@ import { placeOn } from "../dom/coordinates";
 import type { Arrow, Cut, Mark, Operation, SpanBar, Track } from "../engine/run-items";
 import type { SpaceTimeData } from "../view/scene";
 import { labelOf, SpaceTimeView } from "../draw/index";
-import { shortened } from "../draw/measure";
 import { named, nameOf } from "../engine/names";
 import { spansToDraw } from "../engine/spans";
 import type { RunModel } from "../engine/run";
@@ -53,8 +52,8 @@ export class SpaceTime implements Part {
   readonly #width = new Width(this.#slider, () => this.#view && this.update(this.#view));
   /** The row height, when the page gives the diagram a fixed height. */
   declare line?: number | undefined;
-  /** The nodes that have a row, from the top, when the page chooses them. */
-  declare rows?: readonly string[] | undefined;
+  /** The nodes that have a row, from the top, and their labels, when the page chooses them. */
+  declare rows?: ReadonlyMap<string, string> | undefined;
   /** The width to draw at while the diagram is hidden, for saving it as a picture. By default a hidden diagram is not drawn. */
   declare closedWidth?: number | undefined;
   /** A layer that names every message. */
@@ -163,14 +162,14 @@ export class SpaceTime implements Part {
     if (String(clients?.ops ?? []) !== String([...this.#anomalousOps])) this.#anomalousOps = new Set(clients?.ops);
     // Clients go above servers.
     const servers = members(view).map((n) => n.id), others = view.frame.nodes.map((n) => n.id).filter((id) => !servers.includes(id));
-    const nodes = this.rows ?? [...others, ...servers];
+    const nodes = [...(this.rows?.keys() ?? [...others, ...servers])];
     return {
       ...this.#drawingData(view, nodes, new Set(others), clients?.event),
       width: this.#width.px || (this.closedWidth ?? 0),
       line: this.line,
       decl: view.decl,
       nodes,
-      labelOf: (id) => (view.decl.recording ? shortened(id, view.narrow ? 11 : 26) : nameOf(id, view.nodes)),
+      labelOf: (id) => this.rows?.get(id) ?? nameOf(id, view.nodes),
       broken: this.#anomalousOps,
       from,
       to,

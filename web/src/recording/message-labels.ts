@@ -68,9 +68,9 @@ export class MessageLabels implements Layer {
       const options = names.map(truncated).flatMap((name) =>
         placesBeside(strokeOf(a, sheet), textWidth(name, fontSize, cause), sheet.rowHeight).filter(isFree).map((box) => ({ name, box })));
       // A label that lies across another arrow could be taken for that one's. A cause's color tells them apart.
-      // A cited message says as much as there is room for, even so.
-      const whole = this.citations.has(a) ? options.filter((o) => o.name === options[0]?.name) : [];
-      const best = whole.sort((p, q) => crossings(p.box) - crossings(q.box))[0] ?? options.find((o) => !crossings(o.box))
+      // A cited message's detail is worth one crossing.
+      const detailed = this.citations.has(a) ? options.filter((o) => o.name !== a.kind) : [];
+      const best = detailed.find((o) => !crossings(o.box)) ?? detailed.find((o) => crossings(o.box) === 1) ?? options.find((o) => !crossings(o.box))
         ?? (rank(a) === 0 ? options.sort((p, q) => crossings(p.box) - crossings(q.box))[0] : undefined);
       if (!best) continue;
       used.push({ ...best.box, x0: best.box.x0 - gap, x1: best.box.x1 + gap });

@@ -15,7 +15,7 @@ import { citationsOf } from "./citations";
 import { Details } from "./details";
 import { EventList } from "./event-list";
 import { MessageLabels } from "./message-labels";
-import { allRows, citedRows, rowHeight } from "./rows";
+import { allRows, citedRows, rowHeight, shortened } from "./rows";
 import { windowAt, windowOfCitation } from "./window";
 
 const styles = new LazyStyles(css);
@@ -52,13 +52,17 @@ class RecordingFigure implements Part {
   }
 
   update(view: View): void {
-    if (!view.decl.recording) return this.#leave?.();
+    this.#followCitation(view);
+    if (!view.decl.recording) {
+      this.diagram.rows = undefined;
+      return this.#leave?.();
+    }
     if (view.lit !== this.#view?.lit) requestAnimationFrame(() => this.#revealRow());
     this.#view = view;
-    this.#followCitation(view);
     // A room's projector has its own layout, without controls.
     if (this.host.element.classList.contains("projected")) this.#leave?.();
     else this.#layOut(view);
+    this.#chooseRows(view);
     const failure = view.decl.recording?.event;
     this.#toFailure.hidden = !failure;
     if (this.element.isConnected) this.#details.update(view);
@@ -86,15 +90,14 @@ class RecordingFigure implements Part {
     styles.on(element);
     element.classList.toggle("cited", citations.length > 0);
     element.classList.toggle("wordy", citations.reduce((sum, step) => sum + step.text.length, text.length) >= longExplanation);
-    this.#chooseRows(view);
   }
 
   #chooseRows(view: View): void {
     const citations = citationsOf(view), all = allRows(view), cited = citations.length ? citedRows(view, citations) : all;
     const selected = view.lit === undefined ? "" : (view.run.event(view.lit)?.n ?? "");
     const needsAll = all.includes(selected) && !cited.includes(selected), rows = this.#showsAll || needsAll ? all : cited;
-    this.diagram.rows = rows;
-    this.diagram.line = rowHeight(rows.length, citations.length > 0);
+    this.diagram.rows = new Map(rows.map((id) => [id, shortened(id, view.narrow ? 11 : 26)]));
+    if (this.#leave) this.diagram.line = rowHeight(rows.length, citations.length > 0);
     this.#moreRows.hidden = needsAll || cited.length === all.length;
     setText(this.#moreRows, this.#showsAll ? Words.citedHosts : Say.allHosts(all.length));
   }
@@ -127,7 +130,7 @@ class RecordingFigure implements Part {
       placeholder.replaceWith(stage);
       this.element.remove();
       this.#help.remove();
-      [this.diagram.line, this.diagram.rows, this.#leave] = [line, undefined, undefined];
+      [this.diagram.line, this.#leave] = [line, undefined];
     };
   }
 

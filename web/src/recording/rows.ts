@@ -24,3 +24,9 @@ export function rowHeight(rows: number, cited: boolean): number {
   const [share, least] = cited ? [0.4, 20] : [0.3, 30];
   return Math.round(Math.max(least, Math.min(64, (share * innerHeight) / rows)));
 }
+
+/** A text of at most so many characters. It keeps both ends, since names often differ only in their last characters. */
+export function shortened(text: string, most: number): string {
+  const tail = Math.floor(most / 3);
+  return text.length > most ? `${text.slice(0, most - tail - 1)}…${text.slice(-tail)}` : text;
+}

@@ -34,8 +34,10 @@ export function windowAt({ run, story }: View, k: number, width: number): Window
   return { from: end - (1 - after) * length, length };
 }
 
-/** A window of citations is at most this many flights of their slowest message long, so that arrows keep a slope and a label. */
-const flightsMax = 30;
+/** A window of citations is at most this many times as long as their slowest flight, or as the shortest time between two of them. */
+const resolution = 30;
+/** A longer time between two citations doesn't count, because all that happens around each would merge into one line. In µs. */
+const gapMax = 70_000;
 /** Beside cited messages, the others can do without a label. */
 const pxPerCitedMessage = 20;
 /** The shortest window that the figure shows, in µs. */
@@ -43,23 +45,26 @@ const lengthMin = 2000;
 
 /** A window with the message of one citation, and of as many neighboring citations as stay legible in these rows. */
 export function windowOfCitation({ run }: View, citations: readonly OutcomeStep[], index: number, rows: readonly string[], width: number): Window {
+  // A message that has waited, as for a paused host, would stretch the window without end.
+  const reach = resolution * run.usualFlight;
   const spans = citations.map((step) => {
-    const a = run.arrows(step.t - 1, step.t).find((a) => cites(step, a));
-    // A message that has waited, as for a paused host, would stretch the window without end.
-    const reach = flightsMax * run.usualFlight;
-    return { start: Math.max(a?.leaves ?? step.t, step.t - reach), end: Math.min(a?.lands ?? step.t, step.t + reach) };
+    const { t } = step, a = run.arrows(t - 1, t).find((a) => cites(step, a));
+    return { t, start: Math.max(a?.leaves ?? t, t - reach), end: Math.min(a?.lands ?? t, t + reach) };
   });
-  const flight = Math.max(run.usualFlight, ...spans.map((s) => s.end - s.start));
-  const legible = (start: number, end: number): boolean => end - start <= flightsMax * flight
-    && run.arrows(start, end).filter((a) => rows.includes(a.from) && rows.includes(a.to)).length <= width / pxPerCitedMessage;
-  let { start, end } = spans[index] ?? { start: 0, end: 0 };
-  for (const neighbors of [spans.slice(index + 1), spans.slice(0, index).reverse()]) {
-    for (const next of neighbors) {
-      const wider = [Math.min(start, next.start), Math.max(end, next.end)] as const;
-      if (!legible(...wider)) break;
-      [start, end] = wider;
-    }
+  const flight = Math.max(...spans.map((s) => s.end - s.start));
+  const extent = (some: typeof spans): [number, number] => [Math.min(...some.map((s) => s.start)), Math.max(...some.map((s) => s.end))];
+  const legible = (some: typeof spans): boolean => {
+    const [start, end] = extent(some), gap = Math.min(...some.slice(1).map((s, i) => Math.abs(s.t - (some[i]?.t ?? 0))));
+    return end - start <= resolution * Math.max(flight, Math.min(gap, gapMax))
+      && run.arrows(start, end).filter((a) => rows.includes(a.from) && rows.includes(a.to)).length <= width / pxPerCitedMessage;
+  };
+  // Groups are formed from the first citation on, so that the window stays still while the reader moves within one.
+  let first = 0, after = 0;
+  while (after <= index) {
+    [first, after] = [after, after + 1];
+    while (after < spans.length && legible(spans.slice(first, after + 1))) after++;
   }
+  const [start, end] = extent(spans.slice(first, after));
   const length = Math.max((end - start) / (1 - 2 * marginAfter), 5 * flight, lengthMin);
   return { from: (start + end - length) / 2, length };
 }
