@@ -37,7 +37,7 @@ export class Explanation implements Feature {
     }
     const { steps = [] } = ending.outcome, closed = this.#closed;
     const chosen = steps.findIndex((s) => s.event === view.k && s.text === held?.step?.text);
-    const follows = (shared && !view.ending) || view.decl.recording?.cited;
+    const follows = (shared && !view.ending) || (view.whole && view.decl.recording?.cited);
     const index = chosen < 0 && follows ? steps.findIndex((s) => s.event === view.k) : chosen, step = index < 0 ? undefined : index;
     const pinned = !closed && (this.listsSteps || held) ? steps : [];
     const callouts = pinned.flatMap(({ pins }, i) => pins.map((at) => ({ label: String(i + 1), at, lit: i === step })));
