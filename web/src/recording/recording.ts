@@ -21,7 +21,9 @@ import { windowAt, windowOfCitation } from "./window";
 const styles = new LazyStyles(css);
 
 /** From this many characters in a verdict and its citations, they need the widest column to fit on one screen. */
-const longExplanation = 850;
+const longExplanation = 950;
+/** What a citation's padding and unfilled last line take, in characters. */
+const citationOverhead = 40;
 
 /** What this module needs from the figure. */
 export interface RecordingHost extends Hands {
@@ -89,7 +91,8 @@ class RecordingFigure implements Part {
     this.#leave ??= this.#enter();
     styles.on(element);
     element.classList.toggle("cited", citations.length > 0);
-    element.classList.toggle("wordy", citations.reduce((sum, step) => sum + step.text.length, text.length) >= longExplanation);
+    const length = citations.reduce((sum, step) => sum + step.text.length + citationOverhead, text.length);
+    element.classList.toggle("wordy", citations.length > 0 && length >= longExplanation);
   }
 
   #chooseRows(view: View): void {
