@@ -27,8 +27,8 @@ type Result struct {
 	Succeeded     int     `json:"succeeded"`
 	MessagesPerOp float64 `json:"messages_per_op"` // between nodes and services
 
-	// How long a value took to reach every node: the median of the runs' medians, and the maximum. They are nil except for
-	// broadcast and g-set.
+	// Maelstrom's stable latencies: the time from a value's acknowledgement to the last read that lacked it. These are the median of
+	// the runs' medians, and the maximum. They are nil except for broadcast and g-set.
 	MedianLatencyMS *int64 `json:"median_latency_ms,omitempty"`
 	MaxLatencyMS    *int64 `json:"max_latency_ms,omitempty"`
 
@@ -82,7 +82,7 @@ func (t *tester) result(s *summary, a *attempt) *Result {
 }
 
 // A run with more messages than these, in all and for each operation, may have failed because of them.
-const stormMessages, stormPerOp = 20_000, 200
+const stormMessages, stormPerOp = 10_000, 200
 
 func (t *tester) notesOn(s *summary, a *attempt, excerpt bool) (notes []string) {
 	if a.timeLimit < t.TimeLimit && len(a.Messages) < s.failedWith {
@@ -91,7 +91,8 @@ func (t *tester) notesOn(s *summary, a *attempt, excerpt bool) (notes []string) 
 	if a.decisive == nil && s.passed < s.runs {
 		notes = append(notes, fmt.Sprintf("%d of the %d seeds were not checked: %s.", s.runs-s.passed, s.runs, engine.Plain(s.uncheckedReason)))
 	}
-	if storm := len(a.Messages) > stormMessages && len(a.Messages) > stormPerOp*len(a.Ops); storm && a.decisive != nil && a.Stopped == nil {
+	storm := len(a.Messages) > stormMessages && len(a.Messages) > stormPerOp*len(a.Ops)
+	if troubled := a.decisive != nil || len(a.others) > 0; storm && troubled && a.Stopped == nil {
 		busiest, count := a.BusiestType()
 		notes = append(notes, fmt.Sprintf("The nodes may be answering each other in a loop: %d operations took %d messages, %d of type %.60q.",
 			len(a.Ops), len(a.Messages), count, busiest))

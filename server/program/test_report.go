@@ -102,11 +102,11 @@ func (r *testReport) text() string {
 	r.writeOthers(&b)
 	b.WriteString("\n")
 	if r.Finding == nil {
-		fmt.Fprintf(&b, "%d of %d operations succeeded, with %.2f messages between servers per operation.\n",
+		fmt.Fprintf(&b, "%d of %d operations succeeded, with %.2f messages between servers per operation (msgs-per-op).\n",
 			r.Succeeded, r.Operations, r.MessagesPerOp)
 	}
 	if r.MedianLatencyMS != nil && r.Finding == nil {
-		fmt.Fprintf(&b, "Latency until every node has a value: median %d ms, maximum %d ms.\n", *r.MedianLatencyMS, *r.MaxLatencyMS)
+		fmt.Fprintf(&b, "Stable latency, until no read lacks a value: median %d ms, maximum %d ms.\n", *r.MedianLatencyMS, *r.MaxLatencyMS)
 	}
 	for _, note := range r.Notes {
 		fmt.Fprintln(&b, note)

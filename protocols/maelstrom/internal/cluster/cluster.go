@@ -151,13 +151,14 @@ func (w *world) loop() {
 			w.abort(err)
 			return
 		}
-		if w.run.Virtual {
-			w.now = max(w.now, w.queue[0].at)
-		} else {
-			w.waitInRealTime(began)
-		}
-		if !w.done && w.queue[0].at <= w.now {
+		// All that is due comes before the next report, which can hold hundreds of messages. Otherwise a flood would delay the clock.
+		switch next := w.queue[0].at; {
+		case next <= w.now:
 			heap.Pop(&w.queue).(event).do()
+		case w.run.Virtual:
+			w.now = next
+		default:
+			w.waitInRealTime(began)
 		}
 	}
 }
