@@ -35,7 +35,7 @@ func (flooder) Start(report func(node.Output)) (node.Process, error) {
 					n.name = name
 				}
 				n.reply(request, trace.Object{"type": bodyOf(request)["type"].(string) + "_ok", "id": 1})
-			case <-time.After(100 * time.Microsecond):
+			default:
 				for i := 0; i < floodBatch && n.name != ""; i++ {
 					n.send(n.name, trace.Object{"type": "flood"})
 				}
