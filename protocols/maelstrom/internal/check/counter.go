@@ -14,6 +14,8 @@ type wrongCounter struct {
 	value int64
 	sums  sums
 
+	finals, right []*trace.Op // the final reads that succeeded, and those of them that have a possible value
+
 	adds   []*trace.Op            // all of them, in order of their calls
 	addsAt map[string][]*trace.Op // by node: those that were delivered and did not fail, in order of arrival
 	keys   []*serviceKey
@@ -25,10 +27,14 @@ func checkCounter(run *trace.Run) []trace.Finding {
 	adds := opsWhere(run, func(op *trace.Op) bool { return op.Type() == "add" })
 	finals := slices.DeleteFunc(succeeded(run, "read"), func(op *trace.Op) bool { return !op.Final })
 	possible := possibleSums(adds)
-	wrong := slices.DeleteFunc(slices.Clone(finals), func(read *trace.Op) bool {
-		value, fits := trace.Int(read.Out["value"])
-		return fits && possible.has(value)
-	})
+	var right, wrong []*trace.Op
+	for _, read := range finals {
+		if value, fits := trace.Int(read.Out["value"]); fits && possible.has(value) {
+			right = append(right, read)
+		} else {
+			wrong = append(wrong, read)
+		}
+	}
 	switch {
 	case len(finals) == 0:
 		return []trace.Finding{noFinalRead()}
@@ -37,14 +43,14 @@ func checkCounter(run *trace.Run) []trace.Finding {
 	case len(wrong) == 0:
 		return nil
 	}
-	read, why := whyWrongCounter(wrongCounter{run: run, sums: possible, adds: adds}, wrong)
+	read, why := whyWrongCounter(wrongCounter{run: run, sums: possible, adds: adds, finals: finals, right: right}, wrong)
 	value := show(read.Out["value"])
 	text := fmt.Sprintf("%s's final read is %s, but the acknowledged additions sum to %d",
 		read.Node, value, possible.acknowledged)
 	if possible.unknown > 0 {
 		text += fmt.Sprintf(", and no subset of the %d with an unknown outcome makes up the difference", possible.unknown)
 	}
-	text += fmt.Sprintf(" (%d of %s wrong)", len(wrong), showCount(len(finals), "final read"))
+	text += " (" + showSplit(right, wrong) + ")"
 	final := sent(read.Response, "%s's final read returns %s, but the acknowledged additions sum to %d.",
 		read.Node, value, possible.acknowledged)
 	why.citations = append([]trace.Citation{final}, why.citations...)
@@ -52,6 +58,24 @@ func checkCounter(run *trace.Run) []trace.Finding {
 		why.citations = append(why.citations, counterFacts(run, read, finals)...)
 	}
 	return []trace.Finding{explained(run, trace.Finding{Kind: "wrong counter", Text: text}, why)}
+}
+
+// showSplit says whose final reads are right and wrong. A node with several clients can be both.
+func showSplit(right, wrong []*trace.Op) string {
+	if len(right) == 0 {
+		return fmt.Sprintf("%d of %s wrong", len(wrong), showCount(len(wrong), "final read"))
+	}
+	return fmt.Sprintf("final reads are right on %s, and wrong on %s", showList(nodesOf(right)), showList(nodesOf(wrong)))
+}
+
+// nodesOf returns the nodes of some operations, each once.
+func nodesOf(ops []*trace.Op) (nodes []string) {
+	for _, op := range ops {
+		if !slices.Contains(nodes, op.Node) {
+			nodes = append(nodes, op.Node)
+		}
+	}
+	return nodes
 }
 
 // explainedReadsMax is how many wrong final reads are tried in search of one with a clear cause.
@@ -76,7 +100,7 @@ func whyWrongCounter(c wrongCounter, wrong []*trace.Op) (*trace.Op, explanation)
 	causes := []func() explanation{
 		c.onlyStale, c.overwritten, c.reordered, c.casMiscounted, c.stale,
 		c.forgottenInKill, c.deltasLost, c.neverSent, c.peaksKept, c.decrementsIgnored, c.totalsMerged,
-		c.countedTwice, c.afterKill,
+		c.countedTwice, c.afterKill, c.diverged,
 	}
 	for _, cause := range causes {
 		for _, read := range wrong[:min(len(wrong), explainedReadsMax)] {

@@ -173,7 +173,7 @@ func TestACounterLostBetweenNodesCitesTheAddition(t *testing.T) {
 		verify: func(cited []citedMessage) bool { return cited[0].is("delta", cited[2].body["delta"]) },
 	}, {
 		name: "one count per node, merged with max", workload: "pn-counter", program: pushTotals,
-		hint: "merging with max discards decrements", cites: "(total )?add_ok (total )?total read_ok",
+		hint: "merging with max discards decrements", cites: "(total )?add_ok (total )?total read_ok( read_ok)?",
 	}, {
 		name: "one count in all, merged with max", workload: "g-counter",
 		program: func(n *toy) {

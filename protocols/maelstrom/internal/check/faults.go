@@ -28,9 +28,9 @@ func findFault(run *trace.Run, verb, node string, from, to int) int {
 	return never
 }
 
-// stepTime returns the time of a step, for a sentence.
+// stepTime returns the time of a step in whole milliseconds, as the lines of an explanation start with it: "0.297s".
 func stepTime(run *trace.Run, step int) string {
-	return fmt.Sprintf("%.3fs", run.Steps[step].At.Seconds())
+	return fmt.Sprintf("%.3fs", run.Steps[step].At.Truncate(time.Millisecond).Seconds())
 }
 
 // sentAt returns when a message was sent.

@@ -13,11 +13,17 @@ import (
 func (c *wrongCounter) deltasLost() explanation {
 	lost := map[*trace.Op]*trace.Message{}
 	for m := range internalMessages(c.run, 0) {
-		if m.To != c.read.Node || !wasLost(m) {
+		if m.To != c.read.Node {
 			continue
 		}
-		if add := c.forwardedAdd(m); add != nil && lost[add] == nil {
-			lost[add] = m
+		if wasLost(m) {
+			if add := c.forwardedAdd(m, c.run.Virtual); add != nil && lost[add] == nil {
+				lost[add] = m
+			}
+		} else if len(lost) > 0 && c.reachesRead(m) {
+			if add := c.forwardedAdd(m, false); lost[add] != nil && payload(lost[add]) == payload(m) {
+				delete(lost, add) // it was sent again
+			}
 		}
 	}
 	adds := slices.DeleteFunc(effective(c.adds), func(add *trace.Op) bool { return lost[add] == nil })
@@ -35,12 +41,12 @@ func (c *wrongCounter) deltasLost() explanation {
 	}
 }
 
-// forwardedAdd returns the addition whose delta a message passes on, or nil. Without a cause, that is the latest with
-// such a delta.
-func (c *wrongCounter) forwardedAdd(m *trace.Message) *trace.Op {
+// forwardedAdd returns the addition whose delta a message passes on, or nil. Unless it must have caused the
+// message, that is the latest with such a delta.
+func (c *wrongCounter) forwardedAdd(m *trace.Message, byCause bool) *trace.Op {
 	adds := c.arrivedBy(m.From, m.Sent)
 	for _, add := range slices.Backward(adds[max(0, len(adds)-recentMax):]) {
-		possible := m.Cause == add.Request || !c.run.Virtual
+		possible := m.Cause == add.Request || !byCause
 		if possible && mentions(m.Body, func(n int64) bool { return n == delta(add) }) {
 			return add
 		}
@@ -54,13 +60,13 @@ func (c *wrongCounter) neverSent() explanation {
 	lastLost := map[string]*trace.Message{} // its last lost message to the node
 	spoke := map[string]int{}               // the step in which it last sent numbers to any node or service
 	for m := range internalMessages(c.run, 0) {
-		if !mentions(m.Body, func(int64) bool { return true }) {
+		if !hasNumbers(m) {
 			continue
 		}
 		spoke[m.From] = m.Sent
 		if m.To == c.read.Node && wasLost(m) {
 			lastLost[m.From] = m
-		} else if m.To == c.read.Node && m.Fate == trace.Delivered && m.Landed <= c.departure(c.read) {
+		} else if c.reachesRead(m) {
 			heard[m.From] = m.Sent
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 
 	"quorumlab/protocols/maelstrom/internal/trace"
 )
@@ -52,6 +53,7 @@ func whyDuplicate(run *trace.Run, first, second *trace.Op) explanation {
 	}}
 	kill := findFault(run, "crash", first.Node, a.Sent, b.Sent)
 	readA, readB := sharedServiceReads(run, first, second)
+	echoes, counts := idSources(run)
 	switch {
 	case readA != nil:
 		e.hint = fmt.Sprintf("Both requests read the same value from %s. A read reserves nothing: claim the ID with cas.",
@@ -60,8 +62,15 @@ func whyDuplicate(run *trace.Run, first, second *trace.Op) explanation {
 			e.citations = append(e.citations, sent(m.ID, "%s reads %s from %s.",
 				m.To, show(trace.Decode(m.Body)["value"]), m.From))
 		}
-	case idsAreMessageIDs(run):
-		e.hint = "Every ID equals the msg_id of its request. Each client counts its own messages, so msg_id is not unique."
+	case echoes && counts:
+		e.hint = "The number in every ID is both its node's count of requests and the request's msg_id, " +
+			"so it may come from either. Neither is unique across nodes: combine a counter with the node's name."
+	case echoes:
+		e.hint = "The number in every ID is the msg_id of its request. " +
+			"Each client counts its own messages, so msg_id is not unique."
+	case counts && first.Node != second.Node:
+		e.hint = "The number in every ID is its node's count of requests, and all nodes count alike. " +
+			"Combine the counter with the node's name."
 	case first.Node != second.Node:
 		e.hint = "Two different nodes generated the same ID. Nothing in it tells them apart: include the node's name."
 	case kill != never:
@@ -77,17 +86,33 @@ func whyDuplicate(run *trace.Run, first, second *trace.Op) explanation {
 	return e
 }
 
-// idsAreMessageIDs reports whether nodes return each request's msg_id. A node with one client could also just be counting.
-func idsAreMessageIDs(run *trace.Run) bool {
-	clientOf, shared := map[string]string{}, false
-	for _, op := range succeeded(run, "generate") {
-		if trace.JSON(op.Out["id"]) != trace.JSON(op.In["msg_id"]) {
-			return false
+// idSources reports whether the number in every ID is its request's msg_id, and whether it counts the requests that its
+// node received, from 0 or from 1. While each node has one client, the two can coincide.
+func idSources(run *trace.Run) (echoes, counts bool) {
+	ops := opsWhere(run, func(op *trace.Op) bool { return run.Message(op.Request).Fate == trace.Delivered })
+	slices.SortFunc(ops, func(a, b *trace.Op) int { return run.Message(a.Request).Landed - run.Message(b.Request).Landed })
+	echoes, fromZero, fromOne := true, true, true
+	received := map[string]int{}
+	for _, op := range ops {
+		received[op.Node]++
+		if op.Outcome != trace.OK {
+			continue
 		}
-		shared = shared || clientOf[op.Node] != "" && clientOf[op.Node] != op.Client
-		clientOf[op.Node] = op.Client
+		number := lastNumber(trace.JSON(op.Out["id"]))
+		echoes = echoes && number == trace.JSON(op.In["msg_id"])
+		fromZero = fromZero && number == strconv.Itoa(received[op.Node]-1)
+		fromOne = fromOne && number == strconv.Itoa(received[op.Node])
 	}
-	return shared
+	return echoes, fromZero || fromOne
+}
+
+// lastNumber returns the last digits in a text, such as "12" of "n1-12", or "".
+func lastNumber(text string) string {
+	numbers := digitRuns(text)
+	if len(numbers) == 0 {
+		return ""
+	}
+	return numbers[len(numbers)-1]
 }
 
 // sharedServiceReads returns a response of a service during each of two operations, if both have the operations' ID, or

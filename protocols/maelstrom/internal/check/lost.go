@@ -34,7 +34,7 @@ func (s *set) lostValue(lost []*element) trace.Finding {
 		}
 	}
 	value := shorten(e.text)
-	origin := sent(e.write.Response, "%s acknowledges %s's %s of %s.", e.write.Node, e.write.Client, s.write, value)
+	origin := s.citeAcknowledgement(e.write)
 	text := fmt.Sprintf("%s acknowledged the value %s", e.write.Node, value)
 	if e.write.Outcome != trace.OK {
 		origin = sent(e.firstRead.Response, "%s's response to a read includes %s.", e.firstRead.Node, value)
@@ -50,15 +50,13 @@ func (s *set) lostValue(lost []*element) trace.Finding {
 	return explained(s.run, trace.Finding{Kind: "lost value", Text: text}, why)
 }
 
+func (s *set) citeAcknowledgement(write *trace.Op) trace.Citation {
+	return sent(write.Response, "%s acknowledges %s's %s of %s.", write.Node, write.Client, s.write, show(write.In[s.value]))
+}
+
 // lackingNodes returns the nodes whose final reads lack a value, except one.
 func lackingNodes(e *element, except string) []string {
-	var nodes []string
-	for _, read := range e.lacking {
-		if read.Node != except && !slices.Contains(nodes, read.Node) {
-			nodes = append(nodes, read.Node)
-		}
-	}
-	return nodes
+	return slices.DeleteFunc(nodesOf(e.lacking), func(node string) bool { return node == except })
 }
 
 // whyLostValue returns a final read that lacks a value, and the reason. The read is nil if the messages show no reason.
@@ -68,7 +66,7 @@ func (s *set) whyLostValue(e *element, c carriers) (*trace.Op, explanation) {
 		return nil, explanation{}
 	}
 	causes := []func(*trace.Op) explanation{
-		p.retyped, p.overwrittenInService, p.staleInService, p.killed, p.dropped, p.replaced, p.notStored,
+		p.retyped, p.overwrittenInService, p.staleInService, p.killed, p.replaced, p.dropped, p.notStored,
 	}
 	complete := p.complete()
 	if complete {
@@ -125,34 +123,20 @@ func (p *spread) killed(read *trace.Op) explanation {
 
 // dropped finds an earlier read at the same node that had the value.
 func (p *spread) dropped(read *trace.Op) explanation {
-	if !p.readAt[read.Node] {
-		return explanation{}
-	}
-	with, without := p.lastSighting(read)
+	with := p.lastReadWith(read)
 	if with == nil {
 		return explanation{}
 	}
-	from, to := p.run.Message(with.Response).Sent, p.run.Message(without.Response).Sent
-	e := explanation{citations: []trace.Citation{
-		sent(with.Response, "%s's response to a read still includes %s.", read.Node, p.text),
-		sent(without.Response, "%s's next read lacks %s.", read.Node, p.text),
-	}}
-	if kill := findFault(p.run, "crash", read.Node, from, to); kill != never {
-		e.hint = fmt.Sprintf("%s had %s until it was killed, and did not recover it after its restart.", read.Node, p.text)
-		e.citations = append(e.citations, citeRestart(p.run, read.Node, kill))
-		return e
+	from := p.run.Message(with.Response).Sent
+	without := p.nextReadWithout(read, from)
+	citations := []trace.Citation{p.citeReadWith(with), p.citeReadWithout(without)}
+	if kill := findFault(p.run, "crash", read.Node, from, p.run.Message(without.Response).Sent); kill != never {
+		hint := fmt.Sprintf("%s had %s until it was killed, and did not recover it after its restart.", read.Node, p.text)
+		return explanation{hint, append(citations, citeRestart(p.run, read.Node, kill))}
 	}
-	e.hint = fmt.Sprintf("%s had %s and then dropped it, without a restart. Look for code that replaces or clears its set.",
+	hint := fmt.Sprintf("%s had %s and then dropped it, without a restart. Look for code that replaces or clears its set.",
 		read.Node, p.text)
-	for m := range internalMessages(p.run, 0) {
-		between := m.To == read.Node && m.Fate == trace.Delivered && from < m.Landed && m.Landed <= to
-		if between && !m.Clipped && p.carriers.usesType(m.Type) && !p.carriers.carries(m, p.number) {
-			e.citations = append(e.citations, landed(m.ID, "%s receives %s from %s, without %s.",
-				m.To, showType(m), m.From, p.text))
-			break
-		}
-	}
-	return e
+	return explanation{hint, citations}
 }
 
 // notStored finds that the node received the value, although no read there ever returned it.
@@ -170,6 +154,14 @@ func (p *spread) notStored(read *trace.Op) explanation {
 	hint += fmt.Sprintf("Check that the handler of %s adds every value to the set, and that nothing replaces the set.",
 		showType(receipt))
 	return explanation{hint, []trace.Citation{p.citeReceipt(receipt)}}
+}
+
+func (p *spread) citeReadWith(read *trace.Op) trace.Citation {
+	return sent(read.Response, "%s's response to a read still includes %s.", read.Node, p.text)
+}
+
+func (p *spread) citeReadWithout(read *trace.Op) trace.Citation {
+	return sent(read.Response, "%s's next read lacks %s.", read.Node, p.text)
 }
 
 func (p *spread) citeReceipt(m *trace.Message) trace.Citation {

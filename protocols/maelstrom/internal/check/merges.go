@@ -9,14 +9,15 @@ import (
 // The methods in this file compute what a common wrong way of counting would give, and explain the read if it gives
 // just that.
 
-// decrementsIgnored finds that the read is the sum of the increments alone.
+// decrementsIgnored finds that all final reads are the sum of the increments alone. If they differ, some node may have
+// counted its own decrements.
 func (c *wrongCounter) decrementsIgnored() explanation {
 	decrements := slices.DeleteFunc(effective(c.adds), func(add *trace.Op) bool { return delta(add) > 0 })
-	if !c.lacksExactly(decrements) {
+	if c.dissenter() != nil || !c.lacksExactly(decrements) {
 		return explanation{}
 	}
 	return explanation{
-		"The read is exactly the sum of the positive additions, so the negative ones are not counted.",
+		"Every final read is exactly the sum of the positive additions, so the negative ones are not counted.",
 		[]trace.Citation{citeAdd(decrements[0])},
 	}
 }
@@ -46,7 +47,7 @@ func (c *wrongCounter) peaksKept() explanation {
 			continue
 		}
 		excess += t.peak - final
-		if t.peak > final && t.last != nil && e.hint == "" {
+		if t.peak > final && t.last != nil && (e.hint == "" || c.rightRead(node) != nil) {
 			e = c.fallenTotal(node, t)
 		}
 	}
@@ -63,6 +64,9 @@ func (c *wrongCounter) fallenTotal(node string, t *sentTotal) explanation {
 	e.citations = append(e.citations, landed(t.last.ID,
 		"%s receives %s's latest total, %d, but its read still counts %d for %[2]s.",
 		t.last.To, node, t.sum, t.peak))
+	if right := c.rightRead(node); right != nil {
+		e.citations = append(e.citations, c.citeOther(right))
+	}
 	if t.highest != nil {
 		e.citations = append(e.citations, sent(t.highest.ID, "%s sends its total, %d, to %s.", node, t.peak, t.highest.To))
 	}

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"iter"
 	"strconv"
+	"strings"
 )
 
 // A place says where in a body a number stands. Nodes choose their own formats, so it ignores the nesting.
@@ -63,6 +64,11 @@ func nextToken(text []byte) (token, rest []byte) {
 		}
 	}
 	return text[:end], text[end:]
+}
+
+// digitRuns returns the unsigned numbers in a text.
+func digitRuns(text string) []string {
+	return strings.FieldsFunc(text, func(r rune) bool { return r < '0' || r > '9' })
 }
 
 func isDigit(c byte) bool { return '0' <= c && c <= '9' }

@@ -93,7 +93,7 @@ func (p *spread) copiesTo(host string) []*trace.Message {
 func (p *spread) lastReceipt(read *trace.Op) *trace.Message {
 	var last *trace.Message
 	for _, m := range append(p.copiesTo(read.Node), p.request) {
-		inTime := m.To == read.Node && m.Fate == trace.Delivered && m.Landed < p.run.Message(read.Response).Sent
+		inTime := m.To == read.Node && m.Fate == trace.Delivered && m.Landed <= p.run.Message(read.Response).Sent
 		if inTime && (last == nil || m.Landed > last.Landed) {
 			last = m
 		}
@@ -101,20 +101,28 @@ func (p *spread) lastReceipt(read *trace.Op) *trace.Message {
 	return last
 }
 
-// lastSighting returns the last read that returned the value at the node of a final read, and the next read there. Both
-// are nil if the node never returned it.
-func (p *spread) lastSighting(final *trace.Op) (with, without *trace.Op) {
-	without = final
-	for _, read := range slices.Backward(p.reads) {
-		if read.Node != final.Node || read.Return >= without.Call {
-			continue
-		}
-		if p.has(read, p.text) {
-			return read, without
-		}
-		without = read
+// lastReadWith returns the last read that returned the value at the node of a final read, before that began, or nil.
+func (p *spread) lastReadWith(final *trace.Op) *trace.Op {
+	if !p.readAt[final.Node] {
+		return nil
 	}
-	return nil, nil
+	for _, read := range slices.Backward(p.reads) {
+		if read.Node == final.Node && read.Return < final.Call && p.has(read, p.text) {
+			return read
+		}
+	}
+	return nil
+}
+
+// nextReadWithout returns the first read that reached the node of a final read after a step, and lacks the value. If
+// there is none, it returns the final read.
+func (p *spread) nextReadWithout(final *trace.Op, step int) *trace.Op {
+	for _, read := range p.reads {
+		if read.Node == final.Node && p.run.Message(read.Request).Landed > step && !p.has(read, p.text) {
+			return read
+		}
+	}
+	return final
 }
 
 // neighbors returns a node's neighbors in the topology that it was sent, if any.

@@ -3,8 +3,6 @@ package check
 import (
 	"fmt"
 	"slices"
-	"strings"
-	"unicode"
 
 	"quorumlab/protocols/maelstrom/internal/trace"
 )
@@ -96,7 +94,7 @@ func storeCalls(run *trace.Run, op *trace.Op, key string) []storeCall {
 
 // hasWord reports whether a service's key, such as "log_7" or "log7", contains a workload's key, which is a number.
 func hasWord(text, number string) bool {
-	return slices.Contains(strings.FieldsFunc(text, func(r rune) bool { return !unicode.IsDigit(r) }), number)
+	return slices.Contains(digitRuns(text), number)
 }
 
 // lastCall returns the last call that satisfies a condition.

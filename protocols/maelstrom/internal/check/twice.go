@@ -95,10 +95,13 @@ func lostResponse(run *trace.Run, request *trace.Message) *trace.Message {
 	return nil
 }
 
-// payload returns the JSON of a body without its message IDs.
-func payload(m *trace.Message) string {
+// contents returns a body without its message IDs, or nil if it was cut short.
+func contents(m *trace.Message) trace.Object {
 	body := trace.Decode(m.Body)
 	delete(body, "msg_id")
 	delete(body, "in_reply_to")
-	return trace.JSON(body)
+	return body
 }
+
+// payload is the same text for a message and its repetitions.
+func payload(m *trace.Message) string { return trace.JSON(contents(m)) }

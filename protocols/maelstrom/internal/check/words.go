@@ -67,3 +67,10 @@ func showType(m *trace.Message) string {
 	}
 	return "a " + show(m.Type) + " message"
 }
+
+// showFields returns a message's body without its type and IDs.
+func showFields(m *trace.Message) string {
+	fields := contents(m)
+	delete(fields, "type")
+	return show(fields)
+}
