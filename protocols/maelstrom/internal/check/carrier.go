@@ -2,20 +2,11 @@ package check
 
 import (
 	"encoding/json"
-	"fmt"
 	"maps"
 	"slices"
 
 	"quorumlab/protocols/maelstrom/internal/trace"
 )
-
-// messageName names a message by its type, such as: a "replicate" message.
-func messageName(m *trace.Message) string {
-	if m.Type == "" {
-		return "a message"
-	}
-	return fmt.Sprintf("a %s message", show(m.Type))
-}
 
 // carrierSearchMax limits how many bytes of messages one search decodes.
 const carrierSearchMax = 8 << 20
@@ -31,10 +22,7 @@ func messagesCarrying(run *trace.Run, to string, request *trace.Message, before 
 			continue
 		}
 		decoded += len(m.Body)
-		body := trace.Decode(m.Body)
-		delete(body, "msg_id")
-		delete(body, "in_reply_to")
-		if carriesPair(body, key, value) {
+		if carriesPair(contents(m), key, value) {
 			found = append(found, m)
 		}
 	}

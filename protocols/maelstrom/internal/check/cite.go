@@ -37,11 +37,5 @@ func evidence(run *trace.Run, citations ...trace.Citation) []trace.Citation {
 
 // succeeded returns the operations of one type that succeeded, in order of their calls.
 func succeeded(run *trace.Run, requestType string) []*trace.Op {
-	var ops []*trace.Op
-	for i := range run.Ops {
-		if op := &run.Ops[i]; op.Outcome == trace.OK && op.Type() == requestType {
-			ops = append(ops, op)
-		}
-	}
-	return ops
+	return opsWhere(run, func(op *trace.Op) bool { return op.Outcome == trace.OK && op.Type() == requestType })
 }

@@ -57,7 +57,7 @@ func checkCounter(run *trace.Run) []trace.Finding {
 	if len(why.citations) == 1 {
 		why.citations = append(why.citations, counterFacts(run, read, finals)...)
 	}
-	return []trace.Finding{explained(run, trace.Finding{Kind: "wrong counter", Text: text}, why)}
+	return []trace.Finding{why.explain(run, trace.Finding{Kind: "wrong counter", Text: text})}
 }
 
 // showSplit says whose final reads are right and wrong. A node with several clients can be both.

@@ -93,7 +93,7 @@ func (c *wrongCounter) lossesToReader() (losses []*trace.Message) {
 
 // reachesRead reports whether the node of the read had received a message when it responded.
 func (c *wrongCounter) reachesRead(m *trace.Message) bool {
-	return m.To == c.read.Node && m.Fate == trace.Delivered && m.Landed <= c.departure(c.read)
+	return m.To == c.read.Node && deliveredBy(m, c.departure(c.read))
 }
 
 func hasNumbers(m *trace.Message) bool { return mentions(m.Body, func(int64) bool { return true }) }

@@ -16,13 +16,13 @@ func checkEcho(run *trace.Run) []trace.Finding {
 		op := wrong[0]
 		text := fmt.Sprintf("%s echoed %s instead of %s (wrong in %d of %s)",
 			op.Node, show(op.Out["echo"]), show(op.In["echo"]), len(wrong), showCount(len(run.Ops), "request"))
-		findings = append(findings, explained(run, trace.Finding{Kind: "wrong echo", Text: text}, whyWrongEcho(run, op)))
+		findings = append(findings, whyWrongEcho(run, op).explain(run, trace.Finding{Kind: "wrong echo", Text: text}))
 	}
 	if ops := opsWhere(run, func(op *trace.Op) bool { return op.Outcome != trace.OK }); len(ops) > 0 {
 		summary, example := outcomes(ops)
 		text := fmt.Sprintf("every echo must succeed, but of %s, %s", showCount(len(run.Ops), "request"), summary)
 		f := trace.Finding{Kind: "missing echo", Text: text}
-		findings = append(findings, explained(run, f, whyUnsuccessful(run, example)))
+		findings = append(findings, whyUnsuccessful(run, example).explain(run, f))
 	}
 	return findings
 }

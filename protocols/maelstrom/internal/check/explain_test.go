@@ -51,7 +51,7 @@ func (m citedMessage) is(field string, value any) bool {
 func (b toyBug) run(t *testing.T, seed uint64) *trace.Run {
 	t.Helper()
 	c := cluster.Config{
-		Config: workload.Config{Name: b.workload, Latency: b.latency, Topology: "line"},
+		Config: workload.Config{Name: b.workload, Latency: b.latency, Topology: "line", KeyCount: 2, MaxTxnLength: 4, MaxWritesPerKey: 8},
 		Module: b.program, Seed: seed, TimeLimit: 4 * time.Second, Rate: cmp.Or(b.rate, 10), MessagesMax: 100_000,
 		LatencyDist: cmp.Or(b.latencyDist, "constant"), Nemesis: []string{b.nemesis}, NemesisInterval: 2 * time.Second,
 	}

@@ -65,6 +65,11 @@ func whyLost(run *trace.Run, m *trace.Message) string {
 	return fmt.Sprintf("on the cut link from %s to %s", m.From, m.To)
 }
 
+// deliveredBy reports whether a message reached its receiver in a step or earlier.
+func deliveredBy(m *trace.Message, step int) bool {
+	return m.Fate == trace.Delivered && m.Landed <= step
+}
+
 // wasLost reports whether a fault dropped a message.
 func wasLost(m *trace.Message) bool { return m.Fate == trace.Partitioned || m.Fate == trace.NodeDown }
 

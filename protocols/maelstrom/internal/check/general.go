@@ -47,16 +47,19 @@ func neverSucceeded(run *trace.Run, ops []*trace.Op) trace.Finding {
 	summary, example := outcomes(ops)
 	f := trace.Finding{Kind: NeverSucceeds, Text: fmt.Sprintf("no %s request succeeded: %s", ops[0].Type(), summary)}
 	if run.Workload != "lin-kv" || slices.ContainsFunc(ops, func(op *trace.Op) bool { return !describesRegister(op) }) {
-		return explained(run, f, whyUnsuccessful(run, example))
+		return whyUnsuccessful(run, example).explain(run, f)
+	}
+	writes := map[string][]*trace.Op{} // by key
+	for _, w := range opsWhere(run, func(w *trace.Op) bool { return w.Type() == "write" && w.Outcome != trace.Fail }) {
+		key := trace.JSON(w.In["key"])
+		writes[key] = append(writes[key], w)
 	}
 	for _, op := range ops {
-		if write := contradictingWrite(run, op); write != nil {
+		if write := contradictingWrite(writes[trace.JSON(op.In["key"])], op); write != nil {
 			key := show(op.In["key"])
-			return explained(run, f, explanation{"The error contradicts a write that had already been acknowledged.",
-				[]trace.Citation{
-					sent(write.Response, "%s acknowledges a write of %s to key %s.", write.Node, show(write.In["value"]), key),
-					sent(op.Response, "%s responds to a later %s of key %s with %s.", op.Node, op.Type(), key, showError(op.Out)),
-				}})
+			return because("The error contradicts a write that had already been acknowledged.").explain(run, f,
+				sent(write.Response, "%s acknowledges a write of %s to key %s.", write.Node, show(write.In["value"]), key),
+				sent(op.Response, "%s responds to a later %s of key %s with %s.", op.Node, op.Type(), key, showError(op.Out)))
 		}
 	}
 	return nothingChecked(f.Text, "A correct node can return these errors in a short run. "+runLonger)
@@ -71,12 +74,8 @@ func describesRegister(op *trace.Op) bool {
 
 // contradictingWrite returns an acknowledged write that proves the error of a read or cas wrong, or nil. If the error
 // is that a precondition failed, no cas in the run may have taken effect.
-func contradictingWrite(run *trace.Run, op *trace.Op) *trace.Op {
-	key := trace.JSON(op.In["key"])
-	writes := opsWhere(run, func(w *trace.Op) bool {
-		possible := w.Outcome != trace.Fail && w.Call <= op.Return
-		return possible && w.Type() == "write" && trace.JSON(w.In["key"]) == key
-	})
+func contradictingWrite(writesOfKey []*trace.Op, op *trace.Op) *trace.Op {
+	writes := slices.DeleteFunc(slices.Clone(writesOfKey), func(w *trace.Op) bool { return w.Call > op.Return })
 	code, _ := trace.Int(op.Out["code"])
 	expected := func(w *trace.Op) bool { return trace.JSON(w.In["value"]) == trace.JSON(op.In["from"]) }
 	for _, w := range writes {
@@ -123,20 +122,5 @@ func checkAvailability(run *trace.Run, required float64) []trace.Finding {
 	summary, example := outcomes(unsuccessful)
 	text := fmt.Sprintf("%d of %s succeeded, but --availability requires %.6g%%: %s",
 		ok, showCount(len(run.Ops), "request"), 100*required, summary)
-	return []trace.Finding{explained(run, trace.Finding{Kind: Unavailable, Text: text}, whyUnsuccessful(run, example))}
-}
-
-// checkFinalReads warns of final reads that did not succeed, because their nodes' final states go unchecked.
-func checkFinalReads(run *trace.Run) []trace.Finding {
-	ops := opsWhere(run, func(op *trace.Op) bool { return op.Final && op.Outcome != trace.OK })
-	if len(ops) == 0 {
-		return nil
-	}
-	text := fmt.Sprintf("%s's final %s got %s, although all faults had ended",
-		ops[0].Node, ops[0].Type(), showOutcome(ops[0]))
-	if len(ops) > 1 {
-		text += fmt.Sprintf("; %d final requests did not succeed", len(ops))
-	}
-	f := trace.Finding{Severity: trace.Warning, Kind: "unanswered final read", Text: text}
-	return []trace.Finding{explained(run, f, whyUnsuccessful(run, ops[0]))}
+	return []trace.Finding{whyUnsuccessful(run, example).explain(run, trace.Finding{Kind: Unavailable, Text: text})}
 }

@@ -36,7 +36,7 @@ func checkIDs(run *trace.Run) []trace.Finding {
 		text = fmt.Sprintf("%s returned the ID %s twice", first.Node, id)
 	}
 	text += fmt.Sprintf(" (%s in %d responses)", showCount(len(ops)-len(owners), "duplicate"), len(ops))
-	return []trace.Finding{explained(run, trace.Finding{Kind: "duplicate ID", Text: text}, whyDuplicate(run, first, second))}
+	return []trace.Finding{whyDuplicate(run, first, second).explain(run, trace.Finding{Kind: "duplicate ID", Text: text})}
 }
 
 // whyDuplicate explains two responses with one ID, given in order of sending.

@@ -75,8 +75,8 @@ func (h *logHistory) sharedAssignment(a, b logRecord) explanation {
 	callsA, callsB := storeCalls(h.run, a.op, a.key), storeCalls(h.run, b.op, b.key)
 	for _, readA := range slices.Backward(callsA) {
 		readB, found := lastCall(callsB, func(c storeCall) bool {
-			sameResult := trace.JSON(c.out["value"]) == trace.JSON(readA.out["value"])
-			return readA.reads() && c.reads() && c.request != readA.request && c.sameKey(readA) && sameResult
+			twoReads := readA.reads() && c.reads() && c.request != readA.request
+			return twoReads && c.sameKey(readA) && trace.JSON(c.out["value"]) == trace.JSON(readA.out["value"])
 		})
 		if !found {
 			continue

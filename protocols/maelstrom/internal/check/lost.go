@@ -47,7 +47,7 @@ func (s *set) lostValue(lost []*element) trace.Finding {
 		final.Text += " It is also missing from " + showList(others) + "."
 	}
 	why.citations = append([]trace.Citation{origin, final}, why.citations...)
-	return explained(s.run, trace.Finding{Kind: "lost value", Text: text}, why)
+	return why.explain(s.run, trace.Finding{Kind: "lost value", Text: text})
 }
 
 func (s *set) citeAcknowledgement(write *trace.Op) trace.Citation {

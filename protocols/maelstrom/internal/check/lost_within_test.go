@@ -24,7 +24,7 @@ func TestAValueLostWithinANodeCitesItsArrival(t *testing.T) {
 			n.every(time.Second, func() { n.sendAll(n.peers, gossip(s.values...)) })
 			n.on("gossip", func(m toyMessage) { s.values = m.Body.Values })
 		},
-		hint: "does not replace the set", cites: "broadcast_ok (gossip |read_ok )?gossip (read_ok )?read_ok",
+		hint: "instead of replacing its set", cites: "broadcast_ok (gossip |read_ok )?gossip (read_ok )?read_ok",
 	}, {
 		name: "replaced before any read",
 		program: func(n *toy) {

@@ -7,27 +7,6 @@ import (
 	"quorumlab/protocols/maelstrom/internal/trace"
 )
 
-func because(hint string, citations ...trace.Citation) explanation {
-	return explanation{hint, citations}
-}
-
-// firstExplanation returns the first explanation that has a hint.
-func firstExplanation(candidates ...explanation) explanation {
-	for _, m := range candidates {
-		if m.hint != "" {
-			return m
-		}
-	}
-	return explanation{}
-}
-
-// explain completes a finding with the citations that state its facts, and with the mechanism.
-func (m explanation) explain(run *trace.Run, f trace.Finding, facts ...trace.Citation) trace.Finding {
-	f.Hint = m.hint
-	f.Evidence = evidence(run, append(facts, m.citations...)...)
-	return f
-}
-
 // A missedWrite is an acknowledged write that a later operation did not see.
 type missedWrite struct {
 	writer, reader *trace.Op
@@ -103,10 +82,10 @@ func (w missedWrite) replication(run *trace.Run, write, read exchange) explanati
 		return because(silentNodesHint, asked)
 	}
 	copies := messagesCarrying(run, to, write.request, read.response.ID, w.key, w.value)
-	arrived := func(m *trace.Message) bool { return m.Fate == trace.Delivered && m.Landed <= read.response.Sent }
+	arrived := func(m *trace.Message) bool { return deliveredBy(m, read.response.Sent) }
 	if i := slices.IndexFunc(copies, arrived); i >= 0 {
 		m := copies[i]
-		got := landed(m.ID, "%s receives %s from %s in %s.", to, w.noun, m.From, messageName(m))
+		got := landed(m.ID, "%s receives %s from %s in %s.", to, w.noun, m.From, showType(m))
 		return because(fmt.Sprintf("%s had received %s, but its response does not reflect it.", to, w.noun), got)
 	}
 	if len(copies) > 0 {
@@ -126,14 +105,14 @@ func (w missedWrite) undelivered(m *trace.Message) explanation {
 	to := m.To
 	switch m.Fate {
 	case trace.Partitioned:
-		lost := landed(m.ID, "A partition drops %s from %s to %s, which carries %s.", messageName(m), m.From, to, w.noun)
+		lost := landed(m.ID, "A partition drops %s from %s to %s, which carries %s.", showType(m), m.From, to, w.noun)
 		return because(fmt.Sprintf("A partition dropped the copy of %s, and no other reached %s in time.", w.noun, to), lost)
 	case trace.NodeDown:
-		lost := landed(m.ID, "%s is down, and misses %s from %s, which carries %s.", to, messageName(m), m.From, w.noun)
+		lost := landed(m.ID, "%s is down, and misses %s from %s, which carries %s.", to, showType(m), m.From, w.noun)
 		return because(fmt.Sprintf("%s was down when the copy of %s arrived.", to, w.noun), lost)
 	}
-	late := landed(m.ID, "Only now does %s reach %s, in %s from %s.", w.noun, to, messageName(m), m.From)
-	left := sent(m.ID, "%s sends %s to %s in %s.", m.From, w.noun, to, messageName(m))
+	late := landed(m.ID, "Only now does %s reach %s, in %s from %s.", w.noun, to, showType(m), m.From)
+	left := sent(m.ID, "%s sends %s to %s in %s.", m.From, w.noun, to, showType(m))
 	return because(fmt.Sprintf("The copy of %s was still in flight.", w.noun), left, late)
 }
 
@@ -141,9 +120,8 @@ const silentNodesHint = "No node ever sent a message to another node or to a ser
 
 // nodesCommunicate reports whether any node sent a message to another node or to a service.
 func nodesCommunicate(run *trace.Run) bool {
-	for i := range run.Messages {
-		m := &run.Messages[i]
-		if slices.Contains(run.Nodes, m.From) && m.To != m.From && !slices.Contains(run.Clients, m.To) {
+	for m := range internalMessages(run, 0) {
+		if namesNode(m.From) && m.To != m.From {
 			return true
 		}
 	}

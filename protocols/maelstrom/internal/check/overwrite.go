@@ -101,7 +101,7 @@ func recentReads(key *serviceKey, write *serviceCall) (reads []*serviceCall) {
 		return read.response.Sent - step
 	})
 	for _, read := range slices.Backward(key.reads[max(0, n-recentMax):n]) {
-		if read.node() == write.node() && read.response.Fate == trace.Delivered && read.response.Landed <= write.request.Sent {
+		if read.node() == write.node() && deliveredBy(read.response, write.request.Sent) {
 			reads = append(reads, read)
 		}
 	}

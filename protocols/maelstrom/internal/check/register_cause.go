@@ -89,7 +89,7 @@ func (v *registerViolation) overwritten(run *trace.Run, rival *registerOp) expla
 		if between && m.Request == 0 {
 			hint := fmt.Sprintf("%s had the newer value, but returned to the older one after a late message from %s.", m.To, m.From)
 			return because(hint, landed(m.ID, "%s receives the older value %s in %s from %s.",
-				m.To, shorten(c.seen), messageName(m), m.From))
+				m.To, shorten(c.seen), showType(m), m.From))
 		}
 	}
 	return explanation{}

@@ -56,7 +56,7 @@ func (p *spread) replacedHint(seen sighting, m *trace.Message, copied bool) stri
 	if copied {
 		hint += "; its final read is exactly a list that a peer sent it"
 	}
-	hint += ". Check that it merges what it receives into its set, and does not replace the set"
+	hint += ". Check that it merges what it receives instead of replacing its set"
 	if stored := p.readAt[m.To] || seen.verb == sentIt && copied; stored {
 		return hint + "."
 	}

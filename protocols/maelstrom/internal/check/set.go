@@ -3,6 +3,7 @@ package check
 import (
 	"fmt"
 	"slices"
+	"sort"
 	"time"
 
 	"quorumlab/protocols/maelstrom/internal/trace"
@@ -27,6 +28,7 @@ type element struct {
 	// The last reads to begin that have and lack it, as indexes of set.reads, or never. Only reads that returned after
 	// the write's call count.
 	lastPresent, lastAbsent int
+	visited                 *trace.Op // the read in which findLastAbsences last met it
 
 	lacking []*trace.Op // the final reads that lack it, and began after it was known
 }
@@ -78,9 +80,11 @@ func newSet(run *trace.Run, terms setTerms) *set {
 		s.elements = append(s.elements, e)
 		s.byText[e.text] = e
 	}
+	returned := make([][]*element, len(s.reads))
 	for i := range s.reads {
-		s.observe(i)
+		returned[i] = s.observe(i)
 	}
+	s.findLastAbsences(returned)
 	return s
 }
 
@@ -95,8 +99,9 @@ func (s *set) has(read *trace.Op, text string) bool {
 	return slices.ContainsFunc(s.values(read), func(value any) bool { return trace.JSON(value) == text })
 }
 
-// observe applies the read with an index to all elements. It must follow the reads that began earlier.
-func (s *set) observe(i int) {
+// observe applies the read with an index to the elements, and returns those that it has. It must follow the reads that
+// began earlier.
+func (s *set) observe(i int) (returned []*element) {
 	read := s.reads[i]
 	for _, value := range s.values(read) {
 		e := s.byText[trace.JSON(value)]
@@ -107,6 +112,7 @@ func (s *set) observe(i int) {
 		if !requested {
 			continue
 		}
+		returned = append(returned, e)
 		e.lastPresent = i
 		e.readAt[read.Node] = true
 		e.known = min(e.known, read.Return)
@@ -114,17 +120,36 @@ func (s *set) observe(i int) {
 			e.firstRead = read
 		}
 	}
+	if !read.Final {
+		return returned
+	}
 	for _, e := range s.elements {
-		if e.write.Call > read.Return {
-			break
-		}
-		if e.lastPresent == i {
-			continue
-		}
-		e.lastAbsent = i
-		if read.Final && e.known < read.Call {
+		if e.lastPresent != i && e.known < read.Call {
 			e.lacking = append(e.lacking, read)
 		}
+	}
+	return returned
+}
+
+// findLastAbsences sets lastAbsent, given the elements of each read. It drops an element once it has the answer, so that
+// many reads which lack many values take linear time.
+func (s *set) findLastAbsences(returned [][]*element) {
+	open := slices.Clone(s.elements)
+	for i, read := range slices.Backward(s.reads) {
+		for _, e := range returned[i] {
+			e.visited = read
+		}
+		requested := sort.Search(len(open), func(j int) bool { return open[j].write.Call > read.Return })
+		kept := requested // open[kept:] are the elements that stay open
+		for _, e := range slices.Backward(open[:requested]) {
+			if e.visited != read {
+				e.lastAbsent = i
+				continue
+			}
+			kept--
+			open[kept] = e
+		}
+		open = open[kept:]
 	}
 }
 
@@ -138,27 +163,6 @@ func (s *set) lost() []*element {
 		}
 	}
 	return lost
-}
-
-// latency returns the stable latencies, or nil if no value is stable. A value is stable if the last read has it, and
-// its latency is the time from when it was known until the last read without it began, in whole milliseconds.
-func (s *set) latency() *Latency {
-	var latencies []time.Duration
-	for _, e := range s.elements {
-		if e.lastPresent <= e.lastAbsent {
-			continue
-		}
-		var stable time.Duration
-		if e.lastAbsent != never {
-			stable = s.reads[e.lastAbsent].Call + 1
-		}
-		latencies = append(latencies, max(0, stable-e.known).Truncate(time.Millisecond))
-	}
-	if len(latencies) == 0 {
-		return nil
-	}
-	slices.Sort(latencies)
-	return &Latency{Median: latencies[len(latencies)/2], Max: latencies[len(latencies)-1]}
 }
 
 // unwritten warns of a value that was read although no write of it can have taken effect.
@@ -178,5 +182,5 @@ func (s *set) unwritten() []trace.Finding {
 		why.citations = append(why.citations,
 			sent(e.write.Response, "%s rejects %s with %s.", e.write.Node, value, showError(e.write.Out)))
 	}
-	return []trace.Finding{explained(s.run, f, why)}
+	return []trace.Finding{why.explain(s.run, f)}
 }

@@ -93,7 +93,7 @@ func (p *spread) copiesTo(host string) []*trace.Message {
 func (p *spread) lastReceipt(read *trace.Op) *trace.Message {
 	var last *trace.Message
 	for _, m := range append(p.copiesTo(read.Node), p.request) {
-		inTime := m.To == read.Node && m.Fate == trace.Delivered && m.Landed <= p.run.Message(read.Response).Sent
+		inTime := m.To == read.Node && deliveredBy(m, p.run.Message(read.Response).Sent)
 		if inTime && (last == nil || m.Landed > last.Landed) {
 			last = m
 		}

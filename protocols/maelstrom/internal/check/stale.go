@@ -54,7 +54,7 @@ func staleRead(run *trace.Run, key *serviceKey, op *trace.Op) *serviceCall {
 	arrival, departure := run.Message(op.Request).Landed, run.Message(op.Response).Sent
 	seen := false
 	for _, read := range slices.Backward(key.reads) {
-		received := read.response.Fate == trace.Delivered && read.response.Landed <= departure
+		received := deliveredBy(read.response, departure)
 		if read.node() != op.Node || !received {
 			continue
 		}

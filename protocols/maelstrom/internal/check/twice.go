@@ -3,6 +3,7 @@ package check
 import (
 	"cmp"
 	"slices"
+	"sort"
 
 	"quorumlab/protocols/maelstrom/internal/trace"
 )
@@ -22,7 +23,7 @@ func (c *wrongCounter) countedTwice() explanation {
 		e.citations = append(e.citations,
 			landed(first.ID, "%s receives %s from %s.", first.To, shorten(payload(first)), first.From),
 			landed(second.ID, "%s receives the same from %s again, with no new addition behind it.", second.To, second.From))
-		if response := lostResponse(c.run, first); response != nil {
+		if response := lostResponses(c.run)[first.ID]; response != nil {
 			e.citations = append(e.citations, landed(response.ID, "%s's response is lost %s.",
 				first.To, whyLost(c.run, response)))
 		}
@@ -55,8 +56,9 @@ func (c *wrongCounter) firstExcess() (*trace.Op, int64) {
 // is more than the sender had additions of that delta. Otherwise it returns nil.
 func (c *wrongCounter) repeatedMessage(read *trace.Op) (first, second *trace.Message) {
 	received := map[[2]string][]*trace.Message{}
+	arrivals := c.arrivalsByDelta()
 	for m := range internalMessages(c.run, 0) {
-		inTime := m.To == read.Node && m.Fate == trace.Delivered && m.Landed <= c.departure(read)
+		inTime := m.To == read.Node && deliveredBy(m, c.departure(read))
 		readable := inTime && !m.Clipped && namesNode(m.From)
 		if !readable || !mentions(m.Body, func(n int64) bool { return n != 0 }) {
 			continue
@@ -68,16 +70,16 @@ func (c *wrongCounter) repeatedMessage(read *trace.Op) (first, second *trace.Mes
 			continue
 		}
 		reasons := 0
-		for _, add := range c.arrivedBy(m.From, m.Sent) {
-			if mentions(m.Body, func(n int64) bool { return n == delta(add) }) {
-				reasons++
+		for d, steps := range arrivals[m.From] {
+			if mentions(m.Body, func(n int64) bool { return n == d }) {
+				reasons += sort.SearchInts(steps, m.Sent+1)
 			}
 		}
 		if len(same) <= reasons {
 			continue
 		}
-		earlier := same[:len(same)-1]
-		if i := slices.IndexFunc(earlier, func(m *trace.Message) bool { return lostResponse(c.run, m) != nil }); i >= 0 {
+		earlier, lost := same[:len(same)-1], lostResponses(c.run)
+		if i := slices.IndexFunc(earlier, func(m *trace.Message) bool { return lost[m.ID] != nil }); i >= 0 {
 			return earlier[i], m
 		}
 		return earlier[len(earlier)-1], m
@@ -85,14 +87,27 @@ func (c *wrongCounter) repeatedMessage(read *trace.Op) (first, second *trace.Mes
 	return nil, nil
 }
 
-// lostResponse returns the response to a delivered message if a fault dropped it, or nil.
-func lostResponse(run *trace.Run, request *trace.Message) *trace.Message {
-	for m := range internalMessages(run, request.Landed) {
-		if m.Request == request.ID && wasLost(m) {
-			return m
+// arrivalsByDelta returns, for each node and delta, the steps in which such additions arrived, in order.
+func (c *wrongCounter) arrivalsByDelta() map[string]map[int64][]int {
+	arrivals := map[string]map[int64][]int{}
+	for node, adds := range c.addsAt {
+		arrivals[node] = map[int64][]int{}
+		for _, add := range adds {
+			arrivals[node][delta(add)] = append(arrivals[node][delta(add)], c.arrival(add))
 		}
 	}
-	return nil
+	return arrivals
+}
+
+// lostResponses returns the responses that faults dropped, by the IDs of their requests.
+func lostResponses(run *trace.Run) map[int]*trace.Message {
+	lost := map[int]*trace.Message{}
+	for m := range internalMessages(run, 0) {
+		if m.Request != 0 && wasLost(m) {
+			lost[m.Request] = m
+		}
+	}
+	return lost
 }
 
 // contents returns a body without its message IDs, or nil if it was cut short.

@@ -1,6 +1,7 @@
 package check
 
 import (
+	"cmp"
 	"slices"
 
 	"quorumlab/protocols/maelstrom/internal/trace"
@@ -21,19 +22,29 @@ type txnStep struct {
 // A transaction has the steps of its response if it committed, and otherwise those of its request.
 type transaction struct {
 	*trace.Op
-	steps []txnStep
+	steps  []txnStep
+	finals []txnVersion // its last write to each key, in order of the keys
+}
+
+func newTransaction(op *trace.Op, steps []txnStep) transaction {
+	t := transaction{Op: op, steps: steps}
+	for _, s := range slices.Backward(steps) {
+		if s.write {
+			t.finals = append(t.finals, s.txnVersion)
+		}
+	}
+	slices.SortStableFunc(t.finals, func(a, b txnVersion) int { return cmp.Compare(a.key, b.key) })
+	t.finals = slices.CompactFunc(t.finals, func(a, b txnVersion) bool { return a.key == b.key })
+	return t
 }
 
 // finalWrite returns the last value that the transaction writes to a key, and whether there is one.
-func (t *transaction) finalWrite(key string) (string, bool) { return lastTxnWrite(t.steps, key) }
-
-func lastTxnWrite(steps []txnStep, key string) (string, bool) {
-	for _, s := range slices.Backward(steps) {
-		if s.write && s.key == key {
-			return s.value, true
-		}
+func (t *transaction) finalWrite(key string) (string, bool) {
+	i, found := slices.BinarySearchFunc(t.finals, key, func(v txnVersion, key string) int { return cmp.Compare(v.key, key) })
+	if !found {
+		return "", false
 	}
-	return "", false
+	return t.finals[i].value, true
 }
 
 // A txnRead is one read of a committed transaction.
@@ -72,10 +83,11 @@ func newTxnHistory(run *trace.Run) *txnHistory {
 	for i := range run.Ops {
 		op := &run.Ops[i]
 		requested := txnSteps(op.In)
-		h.txns[i] = transaction{op, requested}
+		steps := requested
 		if op.Outcome == trace.OK {
-			h.txns[i].steps = txnSteps(op.Out)
+			steps = txnSteps(op.Out)
 		}
+		h.txns[i] = newTransaction(op, steps)
 		for _, s := range requested {
 			if s.write {
 				writers[s.txnVersion] = i
@@ -83,20 +95,28 @@ func newTxnHistory(run *trace.Run) *txnHistory {
 		}
 	}
 	for i, t := range h.txns {
-		for j, s := range t.steps {
-			if s.write || t.Outcome != trace.OK {
-				continue
-			}
-			r := txnRead{txnVersion: s.txnVersion, reader: i, writer: -1}
-			if writer, written := writers[s.txnVersion]; written {
-				r.writer = writer
-			}
-			r.own, _ = lastTxnWrite(t.steps[:j], s.key)
-			r.external = !slices.ContainsFunc(t.steps[:j], func(before txnStep) bool { return before.key == s.key })
-			h.reads = append(h.reads, r)
+		if t.Outcome == trace.OK {
+			h.addReads(i, writers)
 		}
 	}
 	return h
+}
+
+func (h *txnHistory) addReads(reader int, writers map[txnVersion]int) {
+	own := map[string]string{} // for each key so far, the last write, or "" if it was only read
+	for _, s := range h.txns[reader].steps {
+		if s.write {
+			own[s.key] = s.value
+			continue
+		}
+		last, touched := own[s.key]
+		own[s.key] = last
+		r := txnRead{txnVersion: s.txnVersion, reader: reader, writer: -1, own: last, external: !touched}
+		if writer, written := writers[s.txnVersion]; written {
+			r.writer = writer
+		}
+		h.reads = append(h.reads, r)
+	}
 }
 
 func txnSteps(body trace.Object) []txnStep {
@@ -114,9 +134,9 @@ func (r txnRead) foreign() bool { return r.writer >= 0 && r.writer != r.reader }
 
 // overwrite returns the value with which the writer replaced the one that was read, and whether it did.
 func (h *txnHistory) overwrite(r txnRead) (string, bool) {
-	steps := h.txns[r.writer].steps
-	final, _ := lastTxnWrite(steps, r.key)
-	return final, final != r.value && slices.Contains(steps, txnStep{true, r.txnVersion})
+	writer := &h.txns[r.writer]
+	final, _ := writer.finalWrite(r.key)
+	return final, final != r.value && slices.Contains(writer.steps, txnStep{true, r.txnVersion})
 }
 
 // abortedRead finds G1a.
@@ -140,50 +160,4 @@ func (h *txnHistory) intermediateRead() (trace.Finding, bool) {
 		}
 	}
 	return trace.Finding{}, false
-}
-
-// writeCycle finds G0. Like Maelstrom, it knows that one write follows another only if its transaction first read the other. A
-// cycle on a single key is what Elle calls cyclic versions, which it forbids at the same levels.
-func (h *txnHistory) writeCycle() (trace.Finding, bool) {
-	cycle := h.cycle(func(r txnRead) bool {
-		_, overwrites := h.txns[r.reader].finalWrite(r.key)
-		return overwrites
-	})
-	if cycle == nil {
-		return trace.Finding{}, false
-	}
-	return h.explainCycle(cycle, true), true
-}
-
-// anyCycle finds G0, or else G1c. Every known write-write dependency is also a write-read dependency.
-func (h *txnHistory) anyCycle() (trace.Finding, bool) {
-	cycle := h.cycle(func(txnRead) bool { return true })
-	if cycle == nil {
-		return trace.Finding{}, false
-	}
-	if f, found := h.writeCycle(); found {
-		return f, true
-	}
-	return h.explainCycle(cycle, false), true
-}
-
-// cycle returns reads, each by the writer of the next and the last by that of the first, or nil. It considers the external reads of
-// final writes that satisfy a condition.
-func (h *txnHistory) cycle(counts func(txnRead) bool) []txnRead {
-	var reads []txnRead
-	var edges []graphEdge
-	for _, r := range h.reads {
-		if !r.foreign() || !r.external || !counts(r) {
-			continue
-		}
-		if final, _ := h.txns[r.writer].finalWrite(r.key); final == r.value {
-			reads = append(reads, r)
-			edges = append(edges, graphEdge{r.writer, r.reader})
-		}
-	}
-	var cycle []txnRead
-	for _, e := range shortestCycle(len(h.txns), edges) {
-		cycle = append(cycle, reads[e])
-	}
-	return cycle
 }

@@ -66,7 +66,8 @@ func (h *txnHistory) missedOwnWrite() (trace.Finding, bool) {
 	return trace.Finding{}, false
 }
 
-// Nodes count as isolated once this many reads have missed another node's write that had this long to arrive.
+// Nodes count as isolated once this many reads have missed another node's write that had this long to arrive, besides
+// the network's latency.
 const (
 	isolatedReadsMin = 10
 	isolatedDelayMin = time.Second
@@ -107,7 +108,7 @@ func (h *txnHistory) missedVersions() (misses []txnMiss) {
 			}
 		}
 	}
-	faults, delay := faultPeriods(h.run), isolatedDelayMin
+	faults, delay := faultPeriods(h.run), isolatedDelayMin+2*medianTransit(h.run) // a write can take two hops
 	if len(h.run.Messages) > 0 && !nodesCommunicate(h.run) {
 		faults, delay = nil, 0 // there was no message to stop or to wait for
 	}
@@ -127,6 +128,23 @@ func (h *txnHistory) missedVersions() (misses []txnMiss) {
 		}
 	}
 	return misses
+}
+
+// medianTransit returns how long a message among nodes and services usually travelled, or 0 if there was none.
+func medianTransit(run *trace.Run) time.Duration {
+	var transits []time.Duration
+	for m := range internalMessages(run, 0) {
+		end := run.End
+		if m.Fate != trace.InFlight {
+			end = run.Steps[m.Landed].At
+		}
+		transits = append(transits, end-sentAt(run, m))
+	}
+	if len(transits) == 0 {
+		return 0
+	}
+	slices.Sort(transits)
+	return transits[len(transits)/2]
 }
 
 // A faultPeriod is a time during which a link was cut, or a node was down or paused.

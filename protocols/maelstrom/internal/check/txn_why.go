@@ -81,7 +81,7 @@ func (h *txnHistory) carrier(r txnRead) *trace.Message {
 	}
 	for _, host := range hosts {
 		for _, m := range messagesCarrying(h.run, host, request, response.ID, r.key, r.value) {
-			if m.Fate == trace.Delivered && m.Landed <= response.Sent {
+			if deliveredBy(m, response.Sent) {
 				return m
 			}
 		}
@@ -91,7 +91,7 @@ func (h *txnHistory) carrier(r txnRead) *trace.Message {
 
 // citeCarrier points at the arrival of a version, and at the loss of the write that should have replaced it.
 func (h *txnHistory) citeCarrier(r txnRead, m *trace.Message, remark string) []trace.Citation {
-	citations := []trace.Citation{landed(m.ID, "%s receives %s in %s from %s%s.", m.To, r.txnVersion, messageName(m), m.From, remark)}
+	citations := []trace.Citation{landed(m.ID, "%s receives %s in %s from %s%s.", m.To, r.txnVersion, showType(m), m.From, remark)}
 	final, replaced := h.overwrite(r)
 	if !replaced {
 		return citations
@@ -142,10 +142,13 @@ func (h *txnHistory) explainCycle(cycle []txnRead, writes bool) trace.Finding {
 		len(cycle), where, relation)
 	why := because("A transaction's write became visible before that transaction had done all of its reads. " +
 		"Keep writes private until a transaction commits, and then apply them together.")
+	if len(cycle) > trace.EvidenceMax/2 { // there is no room to cite how the writes travelled
+		return why.explain(h.run, f, citations...)
+	}
 	for i, r := range cycle {
-		if m := h.carrier(r); m != nil && len(cycle) <= trace.EvidenceMax/2 {
+		if m := h.carrier(r); m != nil {
 			why.citations = append(why.citations, landed(m.ID, "%s receives T%d's write of %s in %s from %s.",
-				m.To, i+1, r.txnVersion, messageName(m), m.From))
+				m.To, i+1, r.txnVersion, showType(m), m.From))
 		}
 	}
 	return why.explain(h.run, f, citations...)

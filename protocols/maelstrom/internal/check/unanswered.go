@@ -8,19 +8,6 @@ import (
 	"quorumlab/protocols/maelstrom/internal/trace"
 )
 
-// An explanation is the mechanism behind a finding. The zero value says that none was found.
-type explanation struct {
-	hint      string
-	citations []trace.Citation // the most important first
-}
-
-// explained returns a finding with the hint and evidence of an explanation.
-func explained(run *trace.Run, f trace.Finding, e explanation) trace.Finding {
-	f.Hint = e.hint
-	f.Evidence = evidence(run, e.citations...)
-	return f
-}
-
 // showOutcome says what a client got instead of success: "no response", or an error.
 func showOutcome(op *trace.Op) string {
 	if op.Out == nil {

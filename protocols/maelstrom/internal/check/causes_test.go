@@ -59,7 +59,7 @@ func (s *story) replicate(from, to, elements string) int {
 }
 
 func TestAVanishedValueCitesTheMessageThatLacksIt(t *testing.T) {
-	const kind, certain = "lost value", "does not replace the set."
+	const kind, certain = "lost value", "instead of replacing its set."
 	checkStories(t, "g-set", findingsOf, []storyCase{
 		{name: "acknowledged", kind: kind, hint: "stores 7 in the first place", tell: func(s *story) []int {
 			acknowledged, replacement := s.add("n0", "element", 7), s.replicate("n1", "n0", "[]")
