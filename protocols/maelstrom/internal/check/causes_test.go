@@ -27,6 +27,9 @@ func TestADuplicateIDNamesBothSourcesUnlessTheRunTellsThemApart(t *testing.T) {
 			s.generate("n0", 3, `"id-3"`)
 			return cited
 		}},
+		{name: "a restart resets the count", kind: kind, hint: "killed between the two responses, so", tell: func(s *story) []int {
+			return []int{s.generate("n0", 1, 1), s.restart("n0"), s.generate("n0", 1, 1)}
+		}},
 		{name: "a later ID follows the count", kind: kind, hint: "all nodes count alike", tell: func(s *story) []int {
 			cited := []int{s.generate("n0", 1, 1), s.generate("n1", 1, 1)}
 			s.generate("n0", 1, 2)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"quorumlab/protocols/internal/recording"
 	"quorumlab/protocols/maelstrom/internal/trace"
 )
 
@@ -62,10 +63,10 @@ func whyDuplicate(run *trace.Run, first, second *trace.Op) explanation {
 			e.citations = append(e.citations, sent(m.ID, "%s reads %s from %s.",
 				m.To, show(trace.Decode(m.Body)["value"]), m.From))
 		}
-	case echoes && counts:
+	case echoes && counts && first.Node != second.Node:
 		e.hint = "The number in every ID is both its node's count of requests and the request's msg_id, " +
 			"so it may come from either. Neither is unique across nodes: combine a counter with the node's name."
-	case echoes:
+	case echoes && !counts:
 		e.hint = "The number in every ID is the msg_id of its request. " +
 			"Each client counts its own messages, so msg_id is not unique."
 	case counts && first.Node != second.Node:
@@ -76,6 +77,10 @@ func whyDuplicate(run *trace.Run, first, second *trace.Op) explanation {
 	case kill != never:
 		e.hint = fmt.Sprintf("%s was killed between the two responses. Its new process repeats the IDs of the old one.",
 			first.Node)
+		if echoes {
+			e.hint = fmt.Sprintf("%s was killed between the two responses, so its new process may repeat the IDs of the old one. "+
+				"The number in every ID is also the request's msg_id, which is not unique either.", first.Node)
+		}
 		e.citations = append(e.citations, citeRestart(run, first.Node, kill))
 	case run.Message(second.Request).Landed <= a.Sent:
 		e.hint = fmt.Sprintf("%s was handling both requests at once. Check that taking the next ID is atomic.", first.Node)
@@ -87,23 +92,35 @@ func whyDuplicate(run *trace.Run, first, second *trace.Op) explanation {
 }
 
 // idSources reports whether the number in every ID is its request's msg_id, and whether it counts the requests that its
-// node received, from 0 or from 1. While each node has one client, the two can coincide.
+// node or its process received, from 0 or from 1. While each node has one client, the two can coincide.
 func idSources(run *trace.Run) (echoes, counts bool) {
-	ops := opsWhere(run, func(op *trace.Op) bool { return run.Message(op.Request).Fate == trace.Delivered })
-	slices.SortFunc(ops, func(a, b *trace.Op) int { return run.Message(a.Request).Landed - run.Message(b.Request).Landed })
-	echoes, fromZero, fromOne := true, true, true
-	received := map[string]int{}
-	for _, op := range ops {
-		received[op.Node]++
-		if op.Outcome != trace.OK {
+	answered := map[int]*trace.Op{} // by request
+	for _, op := range succeeded(run, "generate") {
+		answered[op.Request] = op
+	}
+	echoes = true
+	fits := [4]bool{true, true, true, true} // for each way of counting
+	byNode, byProcess := map[string]int{}, map[string]int{}
+	for _, step := range run.Steps {
+		if step.Fault != nil && step.Fault.Verb == "restart" {
+			byProcess[step.Host] = 0
+		}
+		if step.Kind != recording.Receive || run.Message(step.Message).Type != "generate" {
+			continue
+		}
+		byNode[step.Host]++
+		byProcess[step.Host]++
+		op := answered[step.Message]
+		if op == nil {
 			continue
 		}
 		number := lastNumber(trace.JSON(op.Out["id"]))
 		echoes = echoes && number == trace.JSON(op.In["msg_id"])
-		fromZero = fromZero && number == strconv.Itoa(received[op.Node]-1)
-		fromOne = fromOne && number == strconv.Itoa(received[op.Node])
+		for i, count := range [4]int{byNode[op.Node], byNode[op.Node] - 1, byProcess[op.Node], byProcess[op.Node] - 1} {
+			fits[i] = fits[i] && number == strconv.Itoa(count)
+		}
 	}
-	return echoes, fromZero || fromOne
+	return echoes, slices.Contains(fits[:], true)
 }
 
 // lastNumber returns the last digits in a text, such as "12" of "n1-12", or "".
