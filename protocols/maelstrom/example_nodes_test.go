@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/protocols/enginetest/testinput"
 	"quorumlab/protocols/internal/recording"
 	"quorumlab/protocols/maelstrom/internal/host"
 )
@@ -37,6 +38,7 @@ func buildOnce(name string, forWASI bool) func(testing.TB) string {
 		return host.Build(context.Background(), "example", filepath.Join(buildDir, name), forWASI)
 	})
 	return func(t testing.TB) string {
+		testinput.Files(t, "example")
 		if err := build(); err != nil {
 			t.Fatal(err)
 		}

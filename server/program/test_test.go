@@ -11,12 +11,14 @@ import (
 	"testing"
 
 	"quorumlab/protocols/enginetest/prereq"
+	"quorumlab/protocols/enginetest/testinput"
 )
 
 const exampleNode = "../../protocols/maelstrom/example"
 
 func TestAFailedNodeIsExplainedSavedAndRepeated(t *testing.T) {
 	prereq.Require(t, prereq.Site)
+	testinput.Files(t, exampleNode)
 	out := filepath.Join(t.TempDir(), "new", "3c.txt")
 	command := "test -w broadcast --bin " + exampleNode + " --node-count 5 --time-limit 20 --rate 10 --nemesis partition broadcast no-retry"
 	code, text, stderr := run(t, append(strings.Fields(command), "--out", out)...)

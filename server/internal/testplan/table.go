@@ -41,7 +41,9 @@ func rules() []rule {
 		{paths: []string{"protocols/realtest", "protocols/conformance"}},
 
 		// Tests of users' own code
-		{paths: []string{"protocols/simtest", "server/internal/testmodule"}, suites: []string{"simtest"}},
+		{paths: []string{"protocols/simtest", "server/internal/testmodule", "protocols/internal/wasi"}, suites: []string{"simtest"}},
+		{paths: []string{"protocols/maelstrom/example"}, suites: []string{"maelstrom"}},
+		{paths: []string{"protocols/maelstrom"}},
 
 		// Python programs and labs
 		{paths: []string{"protocols/script", "protocols/script_docs.go", "lessons/labs", "wasm/script*", "wasm/internal/grading"}, suites: []string{"programs", "browser-labs"}},
@@ -117,6 +119,8 @@ func suites() []suite {
 		{name: ifAffected, pkg: "protocols/compose/exercise"},
 		{name: ifAffected, pkg: "protocols/compose/inspect"},
 		{name: ifAffected, pkg: "protocols/conformance"},
+		{name: ifAffected, pkg: "protocols/maelstrom"},
+		{name: ifAffected, pkg: "protocols/maelstrom/internal/host"},
 		{name: ifAffected, pkg: "protocols/roleplay"},
 		{name: ifAffected, pkg: "protocols/script"},
 		{name: ifAffected, pkg: "protocols/stores/transactions/internal/db"},
@@ -179,6 +183,8 @@ func suites() []suite {
 
 		{name: "simtest", pkg: "protocols/simtest", tests: []string{"badinput_test.go", "crash_test.go", "exact_test.go", "gap_test.go", "guide_test.go"}},
 		{name: "simtest", pkg: "server/internal/testmodule", tests: []string{"TestTheFirstTestPassesAndFindsABugThatItsCommentSuggests"}},
+
+		{name: "maelstrom", pkg: "protocols/maelstrom", tests: []string{"example_nodes_test.go"}},
 
 		{name: "shapes", pkg: "web/drawtest", tests: []string{"TestDrawing"}},
 		{name: "drawing", pkg: "web/drawtest", tests: []string{"TestNoWordCoversANodeOrAWordInTheFramesOfAnyScenario"}, subtests: []string{"{protocol}", "^lesson$/{lesson}"}},
