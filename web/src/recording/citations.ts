@@ -42,7 +42,9 @@ export class CitationMarks {
       const side = sheet.y(there) > sheet.y(here) ? -1 : 1;
       const y = sheet.y(here) + side * Math.min(radius + 2, sheet.rowHeight / 2 - radius), dx = sent ? -1 : 1;
       const boxAt = (x: number): Box => ({ x0: x - radius, x1: x + radius, y0: y - radius, y1: y + radius });
-      let x = sheet.x(step.t) + dx * (radius + 3);
+      // Numbers at one height read from left to right.
+      const earlier = boxes.filter((other) => other.y0 === y - radius).map((other) => other.x1 + radius);
+      let x = Math.max(sheet.x(step.t) + dx * (radius + 3), ...earlier);
       while (boxes.some((other) => overlap(other, boxAt(x)) > 0)) x += radius / 2;
       boxes.push(boxAt(x));
       this.#drawNumber(i, x, y);
