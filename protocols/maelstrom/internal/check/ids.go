@@ -75,7 +75,8 @@ func whyDuplicate(run *trace.Run, first, second *trace.Op) explanation {
 	case first.Node != second.Node:
 		e.hint = "Two different nodes generated the same ID. Nothing in it tells them apart: include the node's name."
 	case kill != never:
-		e.hint = fmt.Sprintf("%s was killed between the two responses. Its new process repeats the IDs of the old one.",
+		e.hint = fmt.Sprintf("%s was killed between the two responses, and its new process repeats the old one's IDs. "+
+			"Include something that differs after a restart, such as a random number.",
 			first.Node)
 		if echoes {
 			e.hint = fmt.Sprintf("%s was killed between the two responses, so its new process may repeat the IDs of the old one. "+

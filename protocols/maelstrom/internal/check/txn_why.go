@@ -41,7 +41,7 @@ func (h *txnHistory) explainIntermediateRead(r txnRead, final string) trace.Find
 	f := trace.Finding{Kind: "intermediate read (G1b)"}
 	f.Text = fmt.Sprintf("a transaction on %s read %s, which a transaction on %s wrote and then overwrote with %s",
 		reader.Node, r.txnVersion, writer.Node, shorten(final))
-	const rule = "Other transactions may see only a transaction's last write to each key."
+	const rule = "Expose only a transaction's last write to each key, by applying or sending its writes together."
 	why := because(rule)
 	switch m := h.carrier(r); {
 	case m != nil && carriesPair(trace.Decode(m.Body), r.key, final):
