@@ -22,7 +22,8 @@ type tester struct {
 	program string
 
 	notes    []string
-	messages int // of all runs so far
+	stall    string // what happened, if the node runs in real time because it stalled in virtual time
+	messages int    // of all runs so far
 	reported time.Time
 }
 
@@ -71,6 +72,9 @@ func (t *tester) try(ctx context.Context, activity string, p plan) (*attempt, er
 		report := check.Run(run, check.Options{Model: t.model(), Availability: t.Availability})
 		a.latency = report.Latency
 		a.decisive, a.others = decide(report.Findings, t.Strict)
+	}
+	if unanswered := a.failed() && a.decisive.Kind == check.NeverSucceeds; unanswered && t.stall != "" {
+		a.decisive.Hint = "In virtual time, " + t.stall + ". Look for a loop that never ends."
 	}
 	return a, nil
 }

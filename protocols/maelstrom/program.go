@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"reflect"
 	"slices"
@@ -27,7 +28,7 @@ func (t *tester) prepare(ctx context.Context) error {
 	}
 	info, err := os.Stat(path)
 	if errors.Is(err, fs.ErrNotExist) {
-		return fmt.Errorf("--bin: %s does not exist; build the node first, or give the folder of its Go package", path)
+		return t.missing(path)
 	}
 	if err != nil {
 		return fmt.Errorf("--bin: %w", err)
@@ -47,6 +48,14 @@ func (t *tester) prepare(ctx context.Context) error {
 	}
 	t.program = path
 	return nil
+}
+
+// missing explains a program that does not exist. Like Maelstrom, we never run one from PATH: a node is often named echo.
+func (t *tester) missing(path string) error {
+	if interpreter, err := exec.LookPath(t.Bin); err == nil && len(t.Args) > 0 {
+		return fmt.Errorf("--bin: %s does not exist; give the whole path, %s, or an executable script with a #! line", path, interpreter)
+	}
+	return fmt.Errorf("--bin: %s does not exist; build the node first, or give the folder of its Go package", path)
 }
 
 func (t *tester) prepareGo(ctx context.Context, source string) error {
@@ -101,7 +110,8 @@ func (t *tester) probe(ctx context.Context) error {
 			return err
 		}
 		if run.Stopped != nil && run.Stopped.Kind == cluster.Stalled {
-			return errors.New(run.Stopped.Text)
+			t.stall = run.Stopped.Text
+			return errors.New(t.stall)
 		}
 		runs[i] = run
 	}

@@ -113,9 +113,23 @@ func (m *Main) dispatch(ctx context.Context, c *Command, args []string) int {
 		return ExitOK
 	}
 	if err != nil {
-		return m.Usage(c.Name, "%v", err)
+		return m.Usage(c.Name, "%v%s", err, similarFlag(flags, err))
 	}
 	return act(ctx, append(rest, passed...))
+}
+
+// similarFlag suggests a flag if err is about an unknown one that resembles it, and otherwise returns "".
+func similarFlag(flags *flag.FlagSet, err error) string {
+	name, unknown := strings.CutPrefix(err.Error(), "flag provided but not defined: -")
+	if !unknown {
+		return ""
+	}
+	var names []string
+	flags.VisitAll(func(f *flag.Flag) { names = append(names, f.Name) })
+	if nearest := engine.Nearest(name, names); nearest != "" {
+		return "; did you mean --" + nearest + "?"
+	}
+	return ""
 }
 
 // parse parses flags before, between and after positional arguments, and returns the positional ones.

@@ -36,6 +36,11 @@ func (m *Main) testNode() (*flag.FlagSet, cli.Action) {
 			fmt.Fprintf(m.Stderr, "%s test: %v\n", m.Name, err)
 			return cli.ExitUsage
 		}
+		for _, arg := range args {
+			if flags.Lookup(arg) != nil {
+				result.Notes = append(result.Notes, fmt.Sprintf("The argument %s went to the node. Did you mean --%[1]s?", arg))
+			}
+		}
 		if err := m.reportTest(ctx, &f, result); err != nil {
 			return m.Fail("test", err)
 		}

@@ -68,6 +68,8 @@ func TestBadArgumentsOfTestAreRefusedWithAFix(t *testing.T) {
 		"--bin nowhere/node":                        "node does not exist; build the node first",
 		"--bin . –-nemesis partition":               `"–-nemesis" starts with a typographic dash, as some published commands do; type --nemesis`,
 		"--bin . —nemesis partition":                "type --nemesis",
+		"--bin . --nodecount 3":                     "did you mean --node-count?",
+		"--bin go version":                          "give the whole path",
 		"--bin . -w brodcast":                       `did you mean "broadcast"?`,
 		"--bin . -w txn-list-append":                "txn-list-append is not supported",
 		"--bin . -w txn-rw-register":                "give read-uncommitted or read-committed",

@@ -64,3 +64,11 @@ func TestASignalEndsEveryNodeAndItsChildren(t *testing.T) {
 		alive.Close()
 	}
 }
+
+func TestAFlagWithoutItsDashesIsPointedOut(t *testing.T) {
+	node := nodeScript(t, "echo not JSON; sleep 600")
+	code, stdout, stderr := run(t, "test", "--bin", node, "--out", filepath.Join(t.TempDir(), "run.txt"), "nemesis", "partition")
+	if code != 1 || !strings.Contains(stdout, "is not a JSON object: not JSON") || !strings.Contains(stdout, "Did you mean --nemesis?") {
+		t.Errorf("got %d, %q, %q", code, stdout, stderr)
+	}
+}

@@ -7,7 +7,7 @@ import (
 
 const (
 	tailLinesKept  = 400
-	tailLinesShown = 12
+	tailLinesShown = 24
 )
 
 // A tail has the last lines of a node's standard error.
