@@ -1,9 +1,11 @@
 package workload
 
 import (
+	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"quorumlab/protocols/internal/recording"
 	"quorumlab/protocols/maelstrom/internal/trace"
@@ -21,10 +23,15 @@ type fields map[string]shape
 func anything() shape { return shape{"any value", func(any) bool { return true }} }
 
 func integer() shape {
-	return shape{"an integer", func(value any) bool {
+	return shape{"an int64", func(value any) bool {
 		_, ok := trace.Int(value)
 		return ok
 	}}
+}
+
+func isIntegerOfAnySize(value any) bool {
+	digits, isNumber := value.(json.Number)
+	return isNumber && !strings.ContainsAny(string(digits), ".eE")
 }
 
 // listOf accepts null too, as Maelstrom does: it is how Go encodes a nil slice.
@@ -87,7 +94,7 @@ func (w *Workload) Accept(requestType string, response trace.Object) (problem st
 	if !checked { // Maelstrom checks only the type of init_ok
 		return ""
 	}
-	if id, present := response["msg_id"]; present && !integer().accepts(id) {
+	if id, present := response["msg_id"]; present && !isIntegerOfAnySize(id) {
 		return fmt.Sprintf(`has %s in "msg_id", which must be an integer or be left out`, brief(id))
 	}
 	for _, name := range slices.Sorted(maps.Keys(expected)) {
