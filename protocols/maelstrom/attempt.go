@@ -52,7 +52,7 @@ func (t *tester) try(ctx context.Context, activity string, p plan) (*attempt, er
 	config := t.config
 	config.Seed, config.TimeLimit, config.NemesisInterval = p.seed, p.timeLimit, p.nemesisInterval
 	config.LogStderr, config.LogSend, config.LogReceive = t.LogStderr, t.LogNetSend, t.LogNetRecv
-	config.Progress = func(now time.Duration, messages int) { t.reportRun(activity, now, p.timeLimit, messages) }
+	config.Progress = func(now time.Duration, soFar *trace.Run) { t.reportRun(activity, now, p.timeLimit, soFar) }
 	if t.module != nil {
 		config.Module = t.module
 	} else {
@@ -105,14 +105,26 @@ func (t *tester) report(status string) {
 	t.reported = time.Now()
 }
 
-func (t *tester) reportRun(activity string, now, timeLimit time.Duration, messages int) {
+func (t *tester) reportRun(activity string, now, timeLimit time.Duration, soFar *trace.Run) {
 	const interval = 200 * time.Millisecond
 	if t.Progress == nil || time.Since(t.reported) < interval {
 		return
 	}
 	phase := fmt.Sprintf("%.0f of %.4g s", now.Seconds(), timeLimit.Seconds())
 	if now > timeLimit {
-		phase = "waiting for the last responses"
+		phase = "finishing"
 	}
-	t.report(fmt.Sprintf("%s: %s, %d messages", activity, phase, messages))
+	if isStorm(soFar) {
+		latest := trace.Run{Messages: soFar.Messages[len(soFar.Messages)-stormMessages:]}
+		busiest, _ := latest.BusiestType()
+		phase += fmt.Sprintf(", a flood of %.20q", busiest)
+	}
+	t.report(fmt.Sprintf("%s: %s, %d messages", activity, phase, len(soFar.Messages)))
+}
+
+const stormMessages, stormPerOp = 10_000, 200
+
+// isStorm reports whether a run has so many messages, in all and for each operation, that its nodes may be sending them in a loop.
+func isStorm(run *trace.Run) bool {
+	return len(run.Messages) > stormMessages && len(run.Messages) > stormPerOp*len(run.Ops)
 }

@@ -81,9 +81,6 @@ func (t *tester) result(s *summary, a *attempt) *Result {
 	return r
 }
 
-// A run with more messages than these, in all and for each operation, may have failed because of them.
-const stormMessages, stormPerOp = 10_000, 200
-
 func (t *tester) notesOn(s *summary, a *attempt, excerpt bool) (notes []string) {
 	if a.timeLimit < t.TimeLimit && len(a.Messages) < s.failedWith {
 		notes = append(notes, fmt.Sprintf("The failure was shortened from %d messages to %d.", s.failedWith, len(a.Messages)))
@@ -91,8 +88,7 @@ func (t *tester) notesOn(s *summary, a *attempt, excerpt bool) (notes []string) 
 	if a.decisive == nil && s.passed < s.runs {
 		notes = append(notes, fmt.Sprintf("%d of the %d seeds were not checked: %s.", s.runs-s.passed, s.runs, engine.Plain(s.uncheckedReason)))
 	}
-	storm := len(a.Messages) > stormMessages && len(a.Messages) > stormPerOp*len(a.Ops)
-	if troubled := a.decisive != nil || len(a.others) > 0; storm && troubled && a.Stopped == nil {
+	if troubled := a.decisive != nil || len(a.others) > 0; troubled && a.Stopped == nil && isStorm(a.Run) {
 		busiest, count := a.BusiestType()
 		notes = append(notes, fmt.Sprintf("The nodes may be answering each other in a loop: %d operations took %d messages, %d of type %.60q.",
 			len(a.Ops), len(a.Messages), count, busiest))

@@ -61,11 +61,16 @@ func (t *tester) tryShortRuns(ctx context.Context) (*attempt, error) {
 	return nil, nil
 }
 
-// holdsInShortRuns reports whether a failure means the same at any length. Those about successful requests don't: a correct cluster
-// may spend all of a short run electing its leader.
+// holdsInShortRuns reports whether a failure means the same at any length. Some don't: a correct cluster may spend all of a short
+// run electing its leader, or waiting to gossip.
 func (t *tester) holdsInShortRuns(f *trace.Finding) bool {
-	someMayFail := t.Availability < 1
-	return f.Kind != check.NeverSucceeds && !(f.Kind == check.Unavailable && someMayFail)
+	switch f.Kind {
+	case check.NeverSucceeds, check.NotReplicated:
+		return false
+	case check.Unavailable:
+		return t.Availability == 1
+	}
+	return true
 }
 
 // shorten halves the time limit for as long as one of a few seeds still fails in the same way.

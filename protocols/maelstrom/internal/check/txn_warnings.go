@@ -71,6 +71,8 @@ func (h *txnHistory) missedOwnWrite() (trace.Finding, bool) {
 const (
 	isolatedReadsMin = 10
 	isolatedDelayMin = time.Second
+
+	silenceMin = 5 * time.Second // in a shorter run, nodes may only be waiting for their first round of gossip
 )
 
 // isolatedNodes finds that no transaction ever read a write from another node, although many should have.
@@ -85,7 +87,7 @@ func (h *txnHistory) isolatedNodes() (trace.Finding, bool) {
 	r := misses[0].read
 	writer, reader := h.txns[misses[0].writer], h.txns[r.reader]
 	value, _ := writer.finalWrite(r.key)
-	f := trace.Finding{Severity: trace.Warning, Kind: "writes not replicated"}
+	f := trace.Finding{Severity: trace.Warning, Kind: NotReplicated}
 	f.Text = fmt.Sprintf("no transaction ever read a write from another node, although %d reads should have", len(misses))
 	why := missedWrite{writer.Op, reader.Op, r.key, value, "the write"}.mechanism(h.run)
 	wrote := sent(writer.Response, "%s commits %s, which writes %s.", writer.Node, writer.name(), txnVersion{r.key, value})
@@ -109,7 +111,7 @@ func (h *txnHistory) missedVersions() (misses []txnMiss) {
 		}
 	}
 	faults, delay := faultPeriods(h.run), isolatedDelayMin+2*medianTransit(h.run) // a write can take two hops
-	if len(h.run.Messages) > 0 && !nodesCommunicate(h.run) {
+	if silent := h.run.End >= silenceMin && !nodesCommunicate(h.run); silent {
 		faults, delay = nil, 0 // there was no message to stop or to wait for
 	}
 	for _, r := range h.reads {

@@ -87,6 +87,7 @@ func TestTransactionWarningsCiteTheirCause(t *testing.T) {
 			return []int{request, s.reply(request, response)}
 		}},
 		{name: "no replication", kind: "writes not replicated", severity: warning, hint: "No node ever", tell: func(s *story) []int {
+			s.run.End += silenceMin
 			return unreplicated(s, 10, 0)
 		}},
 		{name: "useless messages", kind: "writes not replicated", severity: warning, hint: "own state", tell: func(s *story) []int {
@@ -104,7 +105,8 @@ func TestTransactionWarningsCiteTheirCause(t *testing.T) {
 
 func TestNodesAreNotCalledIsolatedWithoutAmpleOpportunity(t *testing.T) {
 	for name, tell := range map[string]func(*story){
-		"few reads": func(s *story) { unreplicated(s, 9, 2*time.Second) },
+		"no gossip yet": func(s *story) { unreplicated(s, 20, 0) },
+		"few reads":     func(s *story) { unreplicated(s, 9, 2*time.Second) },
 		"quick reads": func(s *story) {
 			s.send("n0", "n1", `{"type":"replicate"}`)
 			unreplicated(s, 20, 500*time.Millisecond)

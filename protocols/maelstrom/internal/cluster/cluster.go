@@ -41,7 +41,7 @@ type Config struct {
 	LogStderr, LogSend, LogReceive io.Writer
 
 	// Progress is called before each event, and at least five times a second in real time. It may be nil.
-	Progress func(now time.Duration, messages int)
+	Progress func(now time.Duration, soFar *trace.Run)
 }
 
 // A StartError says that a node did not get as far as its first init_ok.
@@ -145,7 +145,7 @@ func (w *world) loop() {
 	began := time.Now()
 	for !w.done {
 		if w.Progress != nil {
-			w.Progress(w.now, len(w.run.Messages))
+			w.Progress(w.now, w.run)
 		}
 		if err := w.ctx.Err(); err != nil {
 			w.abort(err)
