@@ -132,7 +132,7 @@ func TestCorrectNodesPassStrictlyAndRepeat(t *testing.T) {
 
 func TestThePublishedCommandsPassAtFullLength(t *testing.T) {
 	if !*published {
-		t.Skip("it takes about ten minutes; make test-seeds runs it")
+		t.Skip("it takes several minutes; make test-seeds runs it")
 	}
 	for name, o := range challenges() {
 		for mode, bin := range map[string]string{"virtual": exampleModule(t), "real": exampleProgram(t)} {

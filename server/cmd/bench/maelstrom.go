@@ -29,7 +29,7 @@ func (t *goTests) maelstrom() ([]result, error) {
 	const name = "`quorumlab test`: twenty seeds of challenge 3c"
 	return []result{
 		{name: name, value: cpu[1].Seconds(), unit: "CPU s"},
-		{name: name + ": CPU time ÷ calibration", value: 2 * cpu[1].Seconds() / (cpu[0] + cpu[2]).Seconds(), gate: ratioGate},
+		{name: name + ": CPU time ÷ calibration", value: 2 * cpu[1].Seconds() / (cpu[0] + cpu[2]).Seconds(), goal: 3.67, gate: ratioGate},
 	}, nil
 }
 
