@@ -12,6 +12,7 @@ import (
 	"slices"
 	"strings"
 
+	"quorumlab/protocols/internal/recording"
 	"quorumlab/protocols/maelstrom/internal/cluster"
 	"quorumlab/protocols/maelstrom/internal/host"
 	"quorumlab/protocols/maelstrom/internal/trace"
@@ -149,7 +150,7 @@ func describe(err error) error {
 	}
 	text := fmt.Sprintf("cannot start the node: %s\n%s", start.Text, start.Hint)
 	if start.Detail != "" {
-		text += "\nIts standard error has:\n    " + strings.ReplaceAll(plainLines(start.Detail), "\n", "\n    ")
+		text += "\nIts standard error has:\n    " + strings.ReplaceAll(recording.PlainLines(start.Detail), "\n", "\n    ")
 	}
 	return errors.New(text)
 }

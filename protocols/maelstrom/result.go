@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/recording"
 	"quorumlab/protocols/maelstrom/internal/record"
 	"quorumlab/protocols/maelstrom/internal/trace"
 )
@@ -110,21 +111,11 @@ func (t *tester) repeat(a *attempt) string {
 
 func publish(run *trace.Run, f trace.Finding) Finding {
 	published := Finding{
-		Kind: f.Kind, Warning: f.Severity == trace.Warning, Text: engine.Plain(f.Text), Hint: engine.Plain(f.Hint), Detail: plainLines(f.Detail),
+		Kind: f.Kind, Warning: f.Severity == trace.Warning, Text: engine.Plain(f.Text), Hint: engine.Plain(f.Hint), Detail: recording.PlainLines(f.Detail),
 	}
 	for _, c := range f.Evidence {
 		at := run.Steps[run.Step(c)].At.Truncate(time.Millisecond)
 		published.Why = append(published.Why, fmt.Sprintf("%.3fs %s", at.Seconds(), engine.Plain(c.Text)))
 	}
 	return published
-}
-
-// plainLines escapes control characters, other than newlines and indentation.
-func plainLines(text string) string {
-	lines := strings.Split(text, "\n")
-	for i, line := range lines {
-		rest := strings.TrimLeft(line, "\t")
-		lines[i] = line[:len(line)-len(rest)] + engine.Plain(rest)
-	}
-	return strings.Join(lines, "\n")
 }

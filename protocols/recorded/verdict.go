@@ -26,7 +26,7 @@ func verdictOf(o history.Outcome) engine.Verdict {
 
 func (r *replay) summary() *engine.Recorded {
 	v := &r.verdict
-	info := &engine.Recorded{Seed: r.Seed, End: r.End, Verdict: verdictOf(v.Outcome), Result: r.moment(v.Step), Detail: plainLines(v.Detail),
+	info := &engine.Recorded{Seed: r.Seed, End: r.End, Verdict: verdictOf(v.Outcome), Result: r.moment(v.Step), Detail: recording.PlainLines(v.Detail),
 		Checks: r.checks(), Chapters: r.chapters()}
 	for _, h := range r.hosts {
 		info.Hosts = append(info.Hosts, h.Name)
@@ -39,16 +39,6 @@ func (r *replay) summary() *engine.Recorded {
 		info.Result.Name, info.Result.Text = "no failure in this run", strings.Join(sentences, " ")
 	}
 	return info
-}
-
-// plainLines escapes control characters, other than newlines and indentation.
-func plainLines(text string) string {
-	lines := strings.Split(text, "\n")
-	for i, line := range lines {
-		rest := strings.TrimLeft(line, "\t")
-		lines[i] = line[:len(line)-len(rest)] + engine.Plain(rest)
-	}
-	return strings.Join(lines, "\n")
 }
 
 // checks lists what was checked. A run without a verdict gets no check mark at all.

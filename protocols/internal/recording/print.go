@@ -168,3 +168,13 @@ func Clip(text string, limit int) string {
 	}
 	return strings.ToValidUTF8(text[:limit-len("…")], "") + "…"
 }
+
+// PlainLines escapes control characters, other than newlines and indentation.
+func PlainLines(text string) string {
+	lines := strings.Split(text, "\n")
+	for i, line := range lines {
+		rest := strings.TrimLeft(line, "\t")
+		lines[i] = line[:len(line)-len(rest)] + engine.Plain(rest)
+	}
+	return strings.Join(lines, "\n")
+}
