@@ -95,6 +95,7 @@ type world struct {
 	deadline      time.Duration // when the workload ends; 0 until it starts
 	logBytes      int
 	responseBytes int
+	unread        int             // the sum over the machines
 	succeeded     map[string]bool // the types of request that have succeeded
 }
 

@@ -34,6 +34,7 @@ type machine struct {
 
 	wake     time.Duration // the earliest wake-up that is scheduled for its guest, or trace.Never
 	deferred []node.Output // what its process printed just before a pause
+	unread   int           // bytes that were queued for its process at its last message
 
 	stdout, stderr []byte // unfinished lines
 	tail           tail
@@ -112,10 +113,21 @@ func (w *world) release(m *machine) {
 func (w *world) deliver(m *machine, p *packet) {
 	m.lastStep = w.receive(p)
 	if m.process != nil {
-		m.process.Send(p.line())
+		w.setUnread(m, m.process.Send(p.line()))
 		return
 	}
 	w.drive(m, p.line())
+}
+
+// unreadMax is how much input all processes together may leave unread.
+const unreadMax = 256 << 20
+
+func (w *world) setUnread(m *machine, bytes int) {
+	w.unread += bytes - m.unread
+	m.unread = bytes
+	if w.unread > unreadMax {
+		w.stop(w.tooMuchUnread())
+	}
 }
 
 // drive runs a guest until it can only wait. It does nothing in real time.
@@ -161,6 +173,7 @@ func (w *world) kill(m *machine) {
 	} else if err := m.guest.Kill(w.ctx); err != nil {
 		w.abort(err)
 	}
+	w.setUnread(m, 0)
 	m.phase, m.guest, m.process = down, nil, nil
 }
 

@@ -13,17 +13,18 @@ import (
 )
 
 // A flooder is a program whose nodes generate IDs, and otherwise print batches of messages to themselves as fast as they can.
-type flooder struct{}
+type flooder struct{ unread int }
 
 const floodBatch = 50
 
 type floodingProcess struct {
 	requests chan []byte
 	killed   chan struct{}
+	unread   int
 }
 
-func (flooder) Start(report func(node.Output)) (node.Process, error) {
-	p := floodingProcess{make(chan []byte, 1000), make(chan struct{})}
+func (f flooder) Start(report func(node.Output)) (node.Process, error) {
+	p := floodingProcess{make(chan []byte, 1000), make(chan struct{}), f.unread}
 	go func() {
 		for n := new(fakeNode); ; n.Output = (node.Output{}) {
 			select {
@@ -46,10 +47,12 @@ func (flooder) Start(report func(node.Output)) (node.Process, error) {
 	return p, nil
 }
 
-func (p floodingProcess) Send(line []byte) {
+func (p floodingProcess) Send(line []byte) int {
 	if !strings.Contains(string(line), "flood") {
 		p.requests <- line
+		return 0
 	}
+	return p.unread
 }
 
 func (p floodingProcess) Pause() error  { return nil }
@@ -73,5 +76,13 @@ func TestInRealTimeAFloodBuildsNoBacklogAndARunWithFaultsIsRecorded(t *testing.T
 	text, _ := record.Text(run, nil)
 	if _, err := recording.Parse(text); err != nil {
 		t.Error(err)
+	}
+}
+
+func TestUnreadInputIsLimitedOverAllNodes(t *testing.T) {
+	c := configOf(nil, 2)
+	c.Name, c.Module, c.Program = workload.UniqueIDs, nil, flooder{unread: unreadMax/2 + 1}
+	if stopped := mustRun(t, c).Stopped; !strings.Contains(describe(stopped), "256 MiB of messages unread") {
+		t.Error(describe(stopped))
 	}
 }

@@ -152,6 +152,16 @@ func historyTooLarge() trace.Finding {
 	}
 }
 
+func (w *world) tooMuchUnread() trace.Finding {
+	slowest := slices.MaxFunc(w.Nodes, func(a, b string) int { return cmp.Compare(w.machines[a].unread, w.machines[b].unread) })
+	return trace.Finding{
+		Severity: trace.NotChecked,
+		Kind:     "unread input",
+		Text:     fmt.Sprintf("the nodes left more than the limit of %d MiB of messages unread, and %s the most", unreadMax>>20, slowest),
+		Hint:     "Keep reading standard input, and send fewer or smaller messages.",
+	}
+}
+
 func (w *world) tooManyMessages() trace.Finding {
 	busiest, count := w.run.BusiestType()
 	return trace.Finding{

@@ -161,14 +161,16 @@ func (p *process) feed() {
 	}
 }
 
-func (p *process) Send(line []byte) {
+func (p *process) Send(line []byte) (queued int) {
 	p.queueMu.Lock()
 	p.queue = append(p.queue, line...)
+	queued = len(p.queue)
 	p.queueMu.Unlock()
 	select {
 	case p.queued <- struct{}{}:
 	default:
 	}
+	return queued
 }
 
 func (p *process) Pause() error  { return p.group.pause() }

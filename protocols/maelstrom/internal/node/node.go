@@ -50,8 +50,8 @@ type Program interface {
 
 // A Process is one node in real time, with any processes that it starts.
 type Process interface {
-	// Send queues a line, with its newline, for standard input. It never blocks.
-	Send(line []byte)
+	// Send queues a line, with its newline, for standard input. It never blocks, and returns how many bytes are queued.
+	Send(line []byte) (queued int)
 
 	Pause() error
 	Resume() error
