@@ -34,7 +34,7 @@ func gSet(n *node, bug string) {
 
 	handle(n, "replicate", func(r struct{ Elements []int }) (fields, error) {
 		if bug == overwrite {
-			elements = r.Elements // this drops the elements that the sender has not heard of
+			elements = r.Elements // this drops the elements that the sender has not received
 			return nil, nil
 		}
 		for _, element := range r.Elements {

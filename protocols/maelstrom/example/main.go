@@ -3,7 +3,7 @@
 //
 //	quorumlab test -w broadcast --bin ./protocols/maelstrom/example --node-count 5 --nemesis partition broadcast no-retry
 //
-// Without arguments, it lists the nodes and their bugs. Each node has a file of its own, and node.go is the runtime that
+// Without arguments, it lists the nodes and their bugs. Each node has its own file, and node.go is the runtime that
 // they share.
 package main
 

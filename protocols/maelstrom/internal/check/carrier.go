@@ -12,7 +12,7 @@ import (
 const carrierSearchMax = 8 << 20
 
 // messagesCarrying returns the messages to a host that hold a key with a value, and that were sent after a request arrived and before
-// the message with an ID. Those of clients are left out.
+// the message with an ID. Clients' messages are left out.
 func messagesCarrying(run *trace.Run, to string, request *trace.Message, before int, key, value string) []*trace.Message {
 	var found []*trace.Message
 	decoded := 0

@@ -13,8 +13,8 @@ const (
 	// Nodes start at different moments within this time, because programs seed their generators from the clock.
 	startSpread = 20 * time.Millisecond
 	initTimeout = 10 * time.Second
-	// Quiet is the time between the last heal and the final reads.
-	Quiet = 10 * time.Second
+	// quiet is the time between the last heal and the final reads.
+	quiet = 10 * time.Second
 )
 
 // begin schedules the first events. Each phase then starts the next: setup, the workload with its faults, and the final reads.
@@ -139,7 +139,7 @@ func (g *generator) finishIfIdle() {
 	case g.workload.Final == nil:
 		finish()
 	default:
-		g.after(Quiet, func() {
+		g.after(quiet, func() {
 			allDone := countdown(len(g.all), finish)
 			for _, c := range g.all {
 				c.final = true

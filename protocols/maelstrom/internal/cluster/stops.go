@@ -12,11 +12,8 @@ import (
 
 // These are the findings that end a run early.
 
-// The kinds of finding that a caller acts on.
-const (
-	Stalled         = "node stalled"
-	TooManyMessages = "too many messages"
-)
+// Stalled is the kind of finding for a guest that never waits.
+const Stalled = "node stalled"
 
 func (w *world) exited(m *machine, how string) trace.Finding {
 	f := trace.Finding{Kind: "node exited", Text: m.name + " " + how, Detail: m.tail.String(), Evidence: w.lastReceived(m)}
@@ -166,7 +163,7 @@ func (w *world) tooManyMessages() trace.Finding {
 	busiest, count := w.run.BusiestType()
 	return trace.Finding{
 		Severity: trace.NotChecked,
-		Kind:     TooManyMessages,
+		Kind:     "too many messages",
 		Text: fmt.Sprintf("the run reached the limit of %d messages after %.1f s, and %d of them have the type %s",
 			w.MessagesMax, w.now.Seconds(), count, quote(busiest)),
 		Hint: "Look for messages that are forwarded or retried forever, or lower --rate or --time-limit.",
