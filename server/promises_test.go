@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// promises maps each claim in the lists of TEACHING.md, by its heading or first words, to the tests that verify it:
+// promises maps each claim in the lists of lessons/TEACHING.md, by its first words, to the tests that verify it:
 // with test clients if the server enforces the claim, and in a browser if a page does.
 var promises = map[string]string{
 	"Answers are hidden":  "TestAnswersCountUpToTheClosingAndNobodySeesThemBefore",
@@ -64,7 +64,7 @@ func TestEachClaimInTheTeachersManualHasATest(t *testing.T) {
 			}
 		}
 	}
-	manual, err := os.ReadFile("TEACHING.md")
+	manual, err := os.ReadFile("../lessons/TEACHING.md")
 	if err != nil {
 		t.Fatal(err)
 	}

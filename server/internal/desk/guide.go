@@ -2,7 +2,7 @@ package desk
 
 import "quorumlab/server/pages"
 
-// Guide is the setup guide. Details belong in server/TEACHING.md.
+// Guide is the setup guide. Details belong in lessons/TEACHING.md.
 type Guide struct {
 	pages.Frame
 	Addresses []string // where phones can reach the site

@@ -139,7 +139,7 @@ func (g Guide) HTML() templ.Component {
 					return templ_7745c5c3_Err
 				}
 			}
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 6, "<p class=\"dim\">The manual, in Quorumlab’s source, has the details: <code>server/TEACHING.md</code> and <code>server/HOSTING.md</code>.</p></div>")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 6, "<p class=\"dim\">The manual, in Quorumlab’s source, has the details: <code>lessons/TEACHING.md</code> and <code>server/HOSTING.md</code>.</p></div>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
