@@ -34,6 +34,8 @@ MODULES := build/node.stamp
 ASSETS  := server/assets/dist/manifest.json
 BINARY  := bin/quorumlab
 BUILDER := build/assets
+# Holds the linker flag that names the commit. It is rewritten only when that changes, which links the binary again.
+VERSION_FLAG := build/version.flag
 # QUORUMLAB_PLAIN_WASM=1 builds modules without direct branches (see wasm/README.md). The stamp's name records the choice.
 BRANCHES := build/branches-$(if $(filter-out 0,$(QUORUMLAB_PLAIN_WASM)),plain,direct).stamp
 
@@ -48,7 +50,7 @@ FIGURES   := $(call sources,lessons server/lesson server/catalog)
 SEARCH    := $(call sources,server/finder server/internal/glossary server/internal/sitesearch)
 PROGRAM   := $(ENGINES) $(call sources,server lessons)
 
-.PHONY: help run cluster site build other-level nginx generate install package npm test check lint bench bench-relay bench-scaling bench-web test-ui looks screenshots shots size real interleavings test-seeds sweep chaos clean need-go need-node chromium firefox-webkit
+.PHONY: help run cluster site build ask-git other-level nginx generate install package npm test check lint bench bench-relay bench-scaling bench-web test-ui looks screenshots shots size real interleavings test-seeds sweep chaos clean need-go need-node chromium firefox-webkit
 .DELETE_ON_ERROR:
 
 help: ## list these targets
@@ -66,8 +68,14 @@ site: $(ASSETS) ## make a development build of the site, which the server and br
 
 build: $(BINARY) ## build the release binary, bin/quorumlab, with the site embedded
 
-$(BINARY): $(PROGRAM) $(ASSETS) $(GENERATED) | need-go
-	$(FAST_COMPILE) $(GO) build -buildvcs=false -ldflags="-s -w" -o $@ ./server/cmd/quorumlab
+$(BINARY): $(PROGRAM) $(ASSETS) $(GENERATED) $(VERSION_FLAG) | need-go
+	$(FAST_COMPILE) $(GO) build -buildvcs=false -ldflags="-s -w $$(cat $(VERSION_FLAG))" -o $@ ./server/cmd/quorumlab
+
+$(VERSION_FLAG): ask-git | need-go
+	@mkdir -p $(@D)
+	@flag="$$($(GO) run ./server/internal/version/ldflag)" && { [ "$$flag" = "$$(cat $@ 2>/dev/null)" ] || echo "$$flag" >$@; }
+
+ask-git:
 
 # Better compression than is asked for will do, except to compare sizes with their baselines.
 WRONG_LEVEL := $$2 + 0 $(if $(filter size test-all,$(MAKECMDGOALS)),!=,<) $(BROTLI)

@@ -6,6 +6,7 @@ import (
 	"quorumlab/protocols/scenario"
 	"quorumlab/server/catalog"
 	"quorumlab/server/internal/sitesearch"
+	"quorumlab/server/internal/version"
 	"quorumlab/server/pages"
 )
 
@@ -223,9 +224,13 @@ func (s *Server) reference(w http.ResponseWriter, r *http.Request) {
 }
 
 func (s *Server) about(w http.ResponseWriter, r *http.Request) {
-	s.page(w, r, http.StatusOK, pages.About{
+	about := pages.About{
 		Frame:      s.reader(r, s.words.About.Title, s.words.About.Description),
 		Build:      s.Assets.Build(),
 		Components: s.components,
-	}.Page())
+	}
+	if version.Current() != version.Unknown {
+		about.Version = version.Current()
+	}
+	s.page(w, r, http.StatusOK, about.Page())
 }

@@ -17,6 +17,7 @@ import (
 	"testing"
 
 	"quorumlab/protocols/enginetest/prereq"
+	"quorumlab/server/internal/version"
 )
 
 var every = flag.Bool("every", false, "also package the program for another platform, and follow make run to its end")
@@ -30,12 +31,13 @@ func TestAnArchiveHasASelfContainedProgram(t *testing.T) {
 	command{root(t), nil}.must(t, "go", "run", "./server/cmd/package", "-out", out, own)
 	checkSums(t, out, 1)
 
-	files := unpacked(t, filepath.Join(out, "quorumlab-"+runtime.GOOS+"-"+runtime.GOARCH+".tar.gz"))
+	release := version.OfCheckout(root(t), t.Output())
+	files := unpacked(t, filepath.Join(out, "quorumlab-"+release+"-"+runtime.GOOS+"-"+runtime.GOARCH+".tar.gz"))
 	program := filepath.Join(t.TempDir(), "quorumlab")
 	if err := os.WriteFile(program, files["quorumlab/quorumlab"], 0o755); err != nil {
 		t.Fatal(err)
 	}
-	checkServesSite(t, program)
+	checkServesSite(t, program, release)
 }
 
 func TestAnArchiveForAnotherPlatformHasEveryDependencyLicense(t *testing.T) {
@@ -46,7 +48,7 @@ func TestAnArchiveForAnotherPlatformHasEveryDependencyLicense(t *testing.T) {
 	out := t.TempDir()
 	command{root(t), nil}.must(t, "go", "run", "./server/cmd/package", "-out", out, foreign)
 	checkSums(t, out, 1)
-	files := unpacked(t, filepath.Join(out, "quorumlab-windows-amd64.zip"))
+	files := unpacked(t, filepath.Join(out, "quorumlab-"+version.OfCheckout(root(t), t.Output())+"-windows-amd64.zip"))
 	info, err := buildinfo.Read(bytes.NewReader(files["quorumlab/quorumlab.exe"]))
 	if err != nil || len(files) != 2 {
 		t.Fatalf("%s: expected a program and licenses, got %d files, %v", foreign, len(files), err)

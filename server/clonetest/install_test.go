@@ -30,13 +30,21 @@ func TestACloneInstallsASelfContainedProgram(t *testing.T) {
 	}
 	prefix = filepath.Join(prefix, "my programs")
 	c.must(t, "make", "install", "PREFIX="+prefix, "--assume-old=build/node.stamp", "--assume-old=server/assets/dist/manifest.json")
-	checkServesSite(t, filepath.Join(prefix, "bin", "quorumlab"))
+	checkServesSite(t, filepath.Join(prefix, "bin", "quorumlab"), "unversioned")
 }
 
 // checkServesSite starts a program in an empty folder with a clean environment, and checks that it serves the whole site.
-func checkServesSite(t *testing.T, program string) {
+// The program and its About page must both name the release.
+func checkServesSite(t *testing.T, program, release string) {
 	t.Helper()
 	empty := t.TempDir()
+	printed, shown := "quorumlab "+release+"\n", "Version "+release+"<"
+	if release == "unversioned" {
+		printed, shown = "quorumlab unversioned (built without Git", "built without Git"
+	}
+	if got := (command{empty, nil}).must(t, program, "version"); !strings.HasPrefix(got, printed) {
+		t.Errorf("version printed %q, want %q", got, printed)
+	}
 	cmd := exec.Command(program, "serve", "--addr", "127.0.0.1:0", "--admin-addr", "")
 	cmd.Dir, cmd.Env = empty, []string{"HOME=" + empty}
 	out, err := cmd.StdoutPipe()
@@ -54,6 +62,9 @@ func checkServesSite(t *testing.T, program string) {
 	}
 	if !strings.Contains(fetch(t, site+"/play/raft/leader-crash"), "<h1") {
 		t.Error("the player's page has no heading")
+	}
+	if !strings.Contains(fetch(t, site+"/about"), shown) {
+		t.Errorf("the About page lacks %q", shown)
 	}
 	// The page refers to its scripts, one script to the worker, and the worker to the engine modules.
 	home, worker := fetch(t, site+"/"), ""

@@ -254,6 +254,7 @@ type Reference struct {
 // About is what this site is, and whose work is in it.
 type About struct {
 	Frame
+	Version    string // "" if the program was built without Git information
 	Build      string
 	Components []licenses.Component
 }

@@ -32,6 +32,8 @@ func englishAbout() AboutWords {
 			"server": "used in the server", "engines": "used in the server and the WebAssembly engines",
 			"pages": "used in the web pages",
 		},
-		Build: "Build {build}",
+		Build:       "Build {build}",
+		Version:     "Version {version}",
+		Unversioned: "This copy has no version, because it was built without Git information.",
 	}
 }

@@ -230,6 +230,7 @@ type AboutWords struct {
 	LawLine                                  string
 	Used                                     map[string]string // where a component is used, by the word of package licenses
 	Build                                    string            // {build}
+	Version, Unversioned                     string            // {version}
 }
 
 // FailureWords say what went wrong and what can be done.

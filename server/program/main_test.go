@@ -212,7 +212,7 @@ func TestVersionNamesTheBuild(t *testing.T) {
 	prereq.Require(t, prereq.Site)
 	for _, word := range []string{"version", "--version"} {
 		code, stdout, _ := run(t, word)
-		if code != 0 || !regexp.MustCompile(`\Aquorumlab \S+\nbuild     [0-9a-f]{64}\ngo        go1\.\S+ \w+/\w+\n\z`).MatchString(stdout) {
+		if code != 0 || !regexp.MustCompile(`\Aquorumlab unversioned \(built without Git information\)\nbuild     [0-9a-f]{64}\ngo        go1\.\S+ \w+/\w+\n\z`).MatchString(stdout) {
 			t.Errorf("got %d, %q", code, stdout)
 		}
 	}

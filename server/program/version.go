@@ -6,10 +6,10 @@ import (
 	"flag"
 	"fmt"
 	"runtime"
-	"runtime/debug"
 
 	"quorumlab/server/assets"
 	"quorumlab/server/cli"
+	"quorumlab/server/internal/version"
 )
 
 // version defines the command that prints version information.
@@ -27,11 +27,10 @@ func (m *Main) version() (*flag.FlagSet, cli.Action) {
 	}
 }
 
-// release returns the module version, or "devel" for a build from a source tree.
+// release returns the program's version, with the reason if it has none.
 func release() string {
-	info, ok := debug.ReadBuildInfo()
-	if !ok || info.Main.Version == "" || info.Main.Version == "(devel)" {
-		return "devel"
+	if version.Current() == version.Unknown {
+		return version.Unknown + " (built without Git information)"
 	}
-	return info.Main.Version
+	return version.Current()
 }

@@ -18,6 +18,7 @@ import (
 // exempt lists the test files and packages that start subprocesses and need not use testinput, each with the reason.
 var exempt = map[string]string{
 	"server/internal/testplan":           "the tests run commands only in repositories that they wrote",
+	"server/internal/version":            "the tests run git only in repositories that they wrote",
 	"server/clonetest/install_test.go":   "root records the whole checkout",
 	"server/clonetest/run_test.go":       "root records the whole checkout",
 	"server/clonetest/site_test.go":      "root records the whole checkout",

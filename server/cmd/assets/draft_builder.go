@@ -19,6 +19,7 @@ import (
 
 	"quorumlab/server/assets/manifest"
 	"quorumlab/server/internal/devserver"
+	"quorumlab/server/internal/version"
 	"quorumlab/wasm/modules"
 )
 
@@ -46,7 +47,8 @@ func (b *draftBuilder) Server(ctx context.Context, templatesChanged bool) (strin
 		}
 	}
 	binary := filepath.Join(b.work, "quorumlab")
-	if err := runGo(ctx, "build", "-buildvcs=false", "-tags=nosite", "-ldflags=-s -w", "-o", binary, program); err != nil {
+	ldflags := "-ldflags=-s -w " + version.LinkerFlag(version.OfCheckout(".", os.Stderr))
+	if err := runGo(ctx, "build", "-buildvcs=false", "-tags=nosite", ldflags, "-o", binary, program); err != nil {
 		return "", fmt.Errorf("building the server: %w", err)
 	}
 	return binary, nil

@@ -24,13 +24,13 @@ type archiveFile struct {
 	mode fs.FileMode
 }
 
-// archiveName returns the name of a platform's archive: "quorumlab-linux-amd64.tar.gz".
-func archiveName(platform string) string {
+// archiveName returns the name of a platform's archive: "quorumlab-2027-01-04-499ff31e-linux-amd64.tar.gz".
+func archiveName(release, platform string) string {
 	ext := ".tar.gz"
 	if strings.HasPrefix(platform, "windows/") {
 		ext = ".zip"
 	}
-	return "quorumlab-" + strings.ReplaceAll(platform, "/", "-") + ext
+	return "quorumlab-" + release + "-" + strings.ReplaceAll(platform, "/", "-") + ext
 }
 
 func tarArchive(files []archiveFile) ([]byte, error) {

@@ -17,6 +17,7 @@ import (
 	"strings"
 
 	"quorumlab/server/assets"
+	"quorumlab/server/internal/version"
 	"quorumlab/server/licenses"
 )
 
@@ -59,13 +60,14 @@ func build(out string, wanted []string) error {
 	if err := os.MkdirAll(out, 0o755); err != nil {
 		return err
 	}
+	release := version.OfCheckout(".", os.Stderr)
 	var sums strings.Builder
 	for _, p := range wanted {
-		data, err := archive(p, components)
+		data, err := archive(release, p, components)
 		if err != nil {
 			return fmt.Errorf("%s: %w", p, err)
 		}
-		name := archiveName(p)
+		name := archiveName(release, p)
 		if err := os.WriteFile(filepath.Join(out, name), data, 0o644); err != nil {
 			return err
 		}
@@ -89,7 +91,7 @@ func shippedComponents() ([]licenses.Component, error) {
 }
 
 // archive builds the binary for a platform and returns its archive.
-func archive(platform string, components []licenses.Component) ([]byte, error) {
+func archive(release, platform string, components []licenses.Component) ([]byte, error) {
 	windows := strings.HasPrefix(platform, "windows/")
 	dir, err := os.MkdirTemp("", "quorumlab-package-")
 	if err != nil {
@@ -101,7 +103,7 @@ func archive(platform string, components []licenses.Component) ([]byte, error) {
 		name += ".exe"
 	}
 	program := filepath.Join(dir, name)
-	cmd := exec.Command("go", "build", "-trimpath", "-ldflags=-s -w", "-o", program, mainPackage)
+	cmd := exec.Command("go", "build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w "+version.LinkerFlag(release), "-o", program, mainPackage)
 	cmd.Env = buildEnv(platform)
 	if text, err := cmd.CombinedOutput(); err != nil {
 		return nil, fmt.Errorf("%w\n%s", err, text)
