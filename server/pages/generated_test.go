@@ -14,9 +14,8 @@ import (
 )
 
 func TestTheGoCodeOfEachTemplateIsWhatTemplMakesOfItToday(t *testing.T) {
-	for _, dir := range []string{".", "../internal/home", "../internal/desk"} {
-		checkGenerated(t, dir)
-	}
+	checkGenerated(t, ".")
+	checkGenerated(t, "../internal/*")
 }
 
 func checkGenerated(t *testing.T, dir string) {

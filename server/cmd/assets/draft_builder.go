@@ -40,10 +40,8 @@ func newDraftBuilder(o options, work, private string) (*draftBuilder, error) {
 // Server builds the server without the embedded site.
 func (b *draftBuilder) Server(ctx context.Context, templatesChanged bool) (string, error) {
 	if templatesChanged {
-		for _, dir := range []string{"server/pages", "server/internal"} {
-			if err := runGo(ctx, "tool", "templ", "generate", "-path", dir); err != nil {
-				return "", fmt.Errorf("generating the pages: %w", err)
-			}
+		if err := generatePages(ctx); err != nil {
+			return "", fmt.Errorf("generating the pages: %w", err)
 		}
 	}
 	binary := filepath.Join(b.work, "quorumlab")
@@ -52,6 +50,24 @@ func (b *draftBuilder) Server(ctx context.Context, templatesChanged bool) (strin
 		return "", fmt.Errorf("building the server: %w", err)
 	}
 	return binary, nil
+}
+
+// generatePages runs templ on one folder at a time, because the generated code names its template relative to that folder.
+func generatePages(ctx context.Context) error {
+	templates, err := filepath.Glob("server/internal/*/*.templ")
+	if err != nil {
+		return err
+	}
+	folders := []string{"server/pages"}
+	for _, template := range templates {
+		folders = append(folders, filepath.Dir(template))
+	}
+	for _, folder := range slices.Compact(folders) {
+		if err := runGo(ctx, "tool", "templ", "generate", "-path", folder); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // Modules links each module while it optimizes the one before. Two go commands at once would both compile the packages
