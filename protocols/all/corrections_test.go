@@ -21,6 +21,8 @@ var correct = flag.String("correct", "", "record the released runs that differ i
 // expectations that relied on the wrong result and fail now. To record a fix:
 //
 //	go test ./protocols/all -run 'Released/^kafka$' -correct 'the consumer kept fetching from a dead leader'
+//
+// Corrections that change no hash are in [correctedVerdicts].
 type correction struct {
 	hash, why string
 	unmet     []string
