@@ -13,7 +13,7 @@ const sampleReadme = `### Platform
 | ['sim'](sim) | The kernel |
 | ['search'](search) | The model checker |
 ### Shared parts
-| ['wal'](wal) | A log | 'saga' |
+| ['wal'](wal) | A log |
 ### Engines
 #### A family
 | ['saga'](saga) | Sagas | 'all' |
@@ -80,7 +80,7 @@ func TestEachLayoutFaultIsReported(t *testing.T) {
 		"protocols/sim links to protocols/kernel":        editing("(sim)", "(kernel)"),
 		"protocols/sim has no description":               editing("The kernel", ""),
 		"protocols/saga is in no registry":               func(s sample) { s.write("protocols/all/a.go", "protocols/raft") },
-		"the imports say \"`raft`, `saga`\"":             adding("protocols/raft", "protocols/wal"),
+		"protocols/wal has \"`saga`\"":                   editing("A log |", "A log | `saga` |"),
 		"the imports say \"`all`\"":                      editing("Raft | `all`", "Raft | `stores`"),
 		"protocols/ may not import server/":              adding("protocols/search", "server"),
 		"wasm/ may not import server/":                   adding("wasm/main", "server"),

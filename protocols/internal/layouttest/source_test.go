@@ -19,9 +19,8 @@ var repository = os.DirFS("../../..")
 
 // A pkg is one package of the module. Packages are named by their folders: "protocols/sim".
 type pkg struct {
-	name        string          // in the package clause; "" if the folder has only tests
-	imports     map[string]bool // packages of this module, under any build constraint
-	testImports map[string]bool // the same for its tests
+	name    string          // in the package clause; "" if the folder has only tests
+	imports map[string]bool // packages of this module, under any build constraint, not counting its tests' imports
 }
 
 // A module has its packages by folder.
@@ -70,19 +69,18 @@ func (m module) add(root fs.FS, file string) error {
 	}
 	dir := path.Dir(file)
 	if m[dir] == nil {
-		m[dir] = &pkg{imports: map[string]bool{}, testImports: map[string]bool{}}
+		m[dir] = &pkg{imports: map[string]bool{}}
+	}
+	if strings.HasSuffix(file, "_test.go") {
+		return nil
 	}
 	p := m[dir]
-	imports := p.testImports
-	if !strings.HasSuffix(file, "_test.go") {
-		imports = p.imports
-		if p.name == "" || p.name == "main" { // a library may have a generator, in package main, that a build constraint excludes
-			p.name = parsed.Name.Name
-		}
+	if p.name == "" || p.name == "main" { // a library may have a generator, in package main, that a build constraint excludes
+		p.name = parsed.Name.Name
 	}
 	for _, spec := range parsed.Imports {
 		if imported, ok := strings.CutPrefix(strings.Trim(spec.Path.Value, "\"`"), "quorumlab/"); ok {
-			imports[imported] = true
+			p.imports[imported] = true
 		}
 	}
 	return nil

@@ -28,7 +28,7 @@ type row struct {
 	line             int
 	kind             kind
 	dir, link, about string
-	users            string // the third column: "used by" for a part, "registry" for an engine or a specification
+	registries       string // the third column, for an engine or a specification
 }
 
 var rowPattern = regexp.MustCompile("^\\| \\[`([^`]+)`\\]\\(([^)]*)\\) \\|([^|]*)\\|(?:([^|]*)\\|)?$")
@@ -73,7 +73,7 @@ func checkTables(t *testing.T, root fs.FS) (problems []string) {
 	seen := map[string]bool{}
 	for _, r := range rows {
 		problem := ""
-		switch users := m.usersCell(r, kinds); {
+		switch registries := m.registryCell(r, kinds); {
 		case seen[r.dir]:
 			problem = "has a second row"
 		case !slices.Contains(public, r.dir):
@@ -82,10 +82,10 @@ func checkTables(t *testing.T, root fs.FS) (problems []string) {
 			problem = "links to " + r.link
 		case r.about == "":
 			problem = "has no description"
-		case users == "" && (r.kind == engine || r.kind == specification):
+		case registries == "" && (r.kind == engine || r.kind == specification):
 			problem = "is in no registry"
-		case r.users != users:
-			problem = fmt.Sprintf("has %q in its last column, but the imports say %q", r.users, users)
+		case r.registries != registries:
+			problem = fmt.Sprintf("has %q in its last column, but the imports say %q", r.registries, registries)
 		}
 		if problem != "" {
 			problems = append(problems, fmt.Sprintf("%s:%d: %s %s", readme, r.line, r.dir, problem))
@@ -95,28 +95,16 @@ func checkTables(t *testing.T, root fs.FS) (problems []string) {
 	return problems
 }
 
-// usersCell is what the third column of a row must say. For a part that only tests import, it names those tests.
-func (m module) usersCell(r row, kinds map[string]kind) string {
-	importers := func(imports func(dir string) bool) string {
-		var names []string
-		for _, dir := range sortedKeys(kinds) {
-			if dir != r.dir && m[dir] != nil && imports(dir) {
-				names = append(names, "`"+strings.TrimPrefix(dir, "protocols/")+"`")
-			}
-		}
-		return strings.Join(names, ", ")
+// registryCell is what the third column of a row must say. Only engines and specifications have one.
+func (m module) registryCell(r row, kinds map[string]kind) string {
+	if r.kind != engine && r.kind != specification {
+		return ""
 	}
-	uses := func(dir string) bool { return slices.Contains(m.uses(dir), r.dir) }
-	switch r.kind {
-	case engine, specification:
-		return importers(func(dir string) bool { return kinds[dir] == registry && uses(dir) })
-	case part:
-		if users := importers(uses); users != "" {
-			return users
-		}
-		if tests := importers(func(dir string) bool { return m[dir].testImports[r.dir] }); tests != "" {
-			return "tests of " + tests
+	var names []string
+	for _, dir := range sortedKeys(kinds) {
+		if kinds[dir] == registry && m[dir] != nil && slices.Contains(m.uses(dir), r.dir) {
+			names = append(names, "`"+strings.TrimPrefix(dir, "protocols/")+"`")
 		}
 	}
-	return ""
+	return strings.Join(names, ", ")
 }
