@@ -1,4 +1,5 @@
 // Saves a teacher link as a small web page. Opening the file and following its link is all it takes to get back in.
+// The stored key is not enough, because Safari clears a site's storage after seven days without a visit.
 
 import { h } from "../../dom/dom";
 import { download, fileName } from "../../share/download";
