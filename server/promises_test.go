@@ -18,7 +18,7 @@ var promises = map[string]string{
 	"Challenge":           "TestTheTeacherSeesHowFarEverybodyIsAndOpensAnAttempt",
 	"Bring everyone here": "TestACodeLeadsToThePageThatShowsTheRoomNow",
 	"Assign":              "TestOnlyItsTeacherAndItsAuthorReachASubmission",
-	"End session":         "TestARoomThatHasEndedStillGivesItsLog",
+	"End meeting":         "TestARoomThatHasEndedStillGivesItsLog TestAMeetingEndsWithoutItsTeacherAndKeepsItsRoomUntilItIsSaved",
 	"Switch device":       "TestATransferCodeWorksOnceAndRevokesTheOldPass",
 	"Reconnect a student": "TestAStudentWhoLostTheirDeviceRejoinsWithACodeFromTheTeacher",
 	"Remove from room":    "TestARemovedParticipantHasNoAccessWithAnyPass TestLockingARoomDisconnectsScreensThatUsedItsCodeExceptTheTeachers",

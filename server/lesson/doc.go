@@ -43,7 +43,7 @@
 //
 // A lesson in a teacher's folder (serve --lessons) needs only a title: title in the front matter, or else its first heading. It may
 // also use images, links to files in its folder, any heading level, rules and footnotes, and has no limit on minutes.
-// lessons/README.md lists the defaults and limits, and says how an assigned lesson is scored.
+// lessons/README.md lists the defaults and limits, and lessons/TEACHING.md says how an assigned lesson is scored.
 //
 // # Blocks
 //

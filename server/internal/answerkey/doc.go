@@ -1,6 +1,6 @@
 // Package answerkey grades lessons. A [Key] has all that this needs, and is an assigned lesson's spec. The browser's grader,
 // web/src/grading/lesson-grader.ts, reads the same key and must give the same grades; web/internal/gradingtest compares the two.
-// lessons/README.md has the scoring rules.
+// lessons/TEACHING.md has the scoring rules.
 //
 // # Submissions
 //
