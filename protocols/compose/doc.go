@@ -5,4 +5,8 @@
 // of the parts: a broker's machine has the broker, and a service's has a client of each part that it calls.
 //
 //	script, err := scenario.Parse(text, compose.Lookup(nil))
+//
+// Each file scenarios/NAME.txt is the built-in scenario system/NAME. The site groups them as in scenarios/contents, and
+// lists those that it doesn't name last. A new kind of part describes its writes with a Trail (internal/parts/trail.go),
+// so that a request can be followed through it.
 package compose

@@ -26,6 +26,8 @@ const (
 
 // Each system suffers faults, heals, and is audited. Another client then reads every row and charge, lets the system drain, and reads them
 // again. The counters must name the same requests as those reads do.
+//
+// To repeat one: go test ./protocols/compose -run GeneratedSystems -first-system 17 -systems 1
 func TestCountersAgreeWithAReadBackOfGeneratedSystems(t *testing.T) {
 	harmed, harmless, failures := map[sim.HarmKind]int{}, 0, 0
 	for seed := *firstSystem; seed < *firstSystem+*systemCount && failures < 10; seed++ {

@@ -77,6 +77,9 @@ func verdictOf(t *testing.T, text string) (claim, []sim.Op) {
 	return c, inspect.OpsOf(trial)
 }
 
+// The designs are built with the canvas's edits. To repeat one:
+//
+//	go test ./protocols/compose/inspect -run ReadBack/17 -readback 17
 func TestVerdictsOfGeneratedDesignsAgreeWithAReadBack(t *testing.T) {
 	seen := map[string]int{}
 	for seed := 1; seed <= *designCount; seed++ {
