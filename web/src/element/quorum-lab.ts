@@ -3,9 +3,10 @@
 // one, and is otherwise fetched from the site by name.
 //
 // Public attributes: scenario, sandbox="kafka", show="counters stage incidents settings code", at="381ms", seed="9", nodes="7",
-// settings="acks=all", theme="light|dark", compact, run (the fragment of a moment link, or "address" to use the page's own), and
-// clocks="lamport|vector" (the initial logical clocks, which the reader can change).
-// Our own pages also use controls="full|figure|lesson|hero|picture", sandbox without a value, module="NAME", more="URL", compare="left right", and
+// settings="acks=all", theme="light|dark", compact, run (the fragment of a moment link, or "address" to use the page's own),
+// clocks="lamport|vector" (the initial logical clocks, which the reader can change), and more="URL". A system adds those of
+// system/page-hooks.ts.
+// Our own pages also use controls="full|figure|lesson|hero|picture", sandbox without a value, module="NAME", compare="left right", and
 // the attributes of lesson figures.
 
 import type { Conductor } from "./conductor";

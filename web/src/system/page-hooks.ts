@@ -1,4 +1,4 @@
-// What a page can set on a system's <quorum-lab>, and the events that it gets. protocols/compose/README.md documents them.
+// What a page can set on a system's <quorum-lab>, and the events that it gets. web/EMBEDDING.md documents them.
 
 export class PageHooks {
   #element: Element | undefined;

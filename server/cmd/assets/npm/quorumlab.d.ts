@@ -24,6 +24,10 @@ export interface QuorumLabAttributes {
   run?: string;
   /** The URL of a page with the full player, if you have one. */
   more?: string;
+  /** The open part of a system of several engines: "log". */
+  "open-part"?: string;
+  /** The box to outline in a system of several engines: "log". */
+  "selected-box"?: string;
 }
 
 declare global {
