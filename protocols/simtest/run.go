@@ -19,7 +19,7 @@ type Options struct {
 	Runs int
 
 	// Exact compiles the test to WebAssembly, where a seed repeats exactly as long as the test binary is unchanged, and a contended
-	// mutex can be held across I/O. It is about 20 times slower. -simtest.exact takes precedence. Without it, only the seeds that
+	// mutex can be held across I/O. It is 10 to 20 times slower. -simtest.exact takes precedence. Without it, only the seeds that
 	// stop on a mutex use exact mode.
 	Exact bool
 
