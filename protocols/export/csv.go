@@ -1,10 +1,6 @@
 package export
 
-import (
-	"strings"
-
-	"quorumlab/protocols/sim"
-)
+import "quorumlab/protocols/sim"
 
 // Excel's limits.
 const (
@@ -22,37 +18,16 @@ func (r *run) csv(maxRows int) {
 	r.put("event,time_ms,node,kind,cause,from,message,detail,sent,result,error,narration\r\n")
 	for k := r.first; r.fits(k, len(r.out)); k++ {
 		e := r.event(k)
-		r.put(decimal(int64(k)), ",", thousandths(int64(e.At)), ",", csvCell(e.node), ",", e.Kind.String(), ",")
+		r.put(decimal(int64(k)), ",", thousandths(int64(e.At)), ",", CSVField(e.node), ",", e.Kind.String(), ",")
 		if e.Cause != 0 {
 			r.put(decimal(int64(e.Cause)))
 		}
 		for _, f := range r.fields(e) {
-			if r.Warning == "" && len(f.value) >= excelCellChars && jsLength(asText(f.value)) > excelCellChars {
+			if r.Warning == "" && len(f.value) >= excelCellChars && jsLength(withoutFormulas(f.value)) > excelCellChars {
 				r.Warning = "Excel shows at most 32,767 characters in a cell, and event " + decimal(int64(k)) + " has a longer one. The file has the whole text."
 			}
-			r.put(",", csvCell(f.value))
+			r.put(",", CSVField(f.value))
 		}
 		r.put("\r\n")
 	}
-}
-
-// csvCell returns one field of a row. Semicolons are quoted too, because they separate fields in some locales.
-func csvCell(s string) string {
-	if s = asText(s); strings.ContainsAny(s, "\",;\r\n") {
-		return `"` + strings.ReplaceAll(s, `"`, `""`) + `"`
-	}
-	return s
-}
-
-// asText puts an apostrophe before text that a spreadsheet could evaluate as a formula.
-func asText(s string) string {
-	for _, c := range s {
-		if strings.ContainsRune("=+-@\t\r＝＋－＠", c) {
-			return "'" + s
-		}
-		if c != ' ' {
-			break
-		}
-	}
-	return s
 }

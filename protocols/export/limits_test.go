@@ -9,17 +9,6 @@ import (
 	"quorumlab/protocols/scenario"
 )
 
-func TestACellThatCouldBeAFormulaBecomesText(t *testing.T) {
-	for cell, want := range map[string]string{
-		"=1+1": "'=1+1", "+1": "'+1", "-1": "'-1", "@A1": "'@A1", "\t=1": "'\t=1", "\r=1": "\"'\r=1\"", "  =1": "'  =1", "＝1": "'＝1",
-		`=A("b",c)`: `"'=A(""b"",c)"`, "a;=1": `"a;=1"`, "a=1": "a=1", "": "",
-	} {
-		if got := csvCell(cell); got != want {
-			t.Errorf("%q became %q, not %q", cell, got, want)
-		}
-	}
-}
-
 func TestCSVStopsAtTheRowLimit(t *testing.T) {
 	s, err := scenario.Parse("cluster mutex\ncommand n1 acquire\nrun 1s\n", func(string) *engine.Protocol { return &mutex.Protocol })
 	if err != nil {

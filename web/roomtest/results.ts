@@ -11,8 +11,6 @@ import { roundSection } from "../src/results/room/rounds";
 import type { Section } from "../src/results/room/columns";
 import { tableOf } from "../src/results/rows";
 
-declare const process: { argv: readonly string[] };
-
 const stored = new Map<string, string>();
 Object.defineProperty(globalThis, "localStorage", { value: { getItem: (k: string) => stored.get(k) ?? null, setItem: (k: string, v: string) => stored.set(k, v) } });
 
@@ -24,9 +22,6 @@ function source(heading: string, work: Readonly<Record<string, string | number |
   const cell = (name: string): Cell | string => (work[name] === undefined ? "missing" : { verdict: "none", text: "", values: [work[name]], detail: unused });
   return { names: Object.keys(work), columns: [{ id: "c", kind: "", title: "", summary: "", share: 0, headings: [heading], cell }], studentControls: unused, close: unused };
 }
-
-/** A file whose only row has each text as the name and as the answer. */
-const files = (JSON.parse(process.argv[2] ?? "[]") as string[]).map((text) => csvOf(tableOf([source("Answer", { [text]: text })])));
 
 const merged = csvOf(tableOf([
   source("Poll", { "Ann Lee": "yes", "Éva": "no", "Jo Ann": "a", "JoAnn": "b", "Zed": undefined }),
@@ -79,4 +74,4 @@ const rounds = roundSection([play([2, 3], "wait", "bad", "good"), play([3, 2], "
   roleplay: (protocol) => ({ protocol, title: "Toy", guarantee: "", seats, rounds: [{ title: "First", intro: "" }] }), view, link: unused,
 });
 
-console.log(JSON.stringify({ files, merged, aliasesAtFirst, aliasesAfterReload, stored: [...stored.values()].join(), room: [polls, challenges, rounds].flatMap((s) => print(s)), projected: print(polls, true) }));
+console.log(JSON.stringify({ merged, aliasesAtFirst, aliasesAfterReload, stored: [...stored.values()].join(), room: [polls, challenges, rounds].flatMap((s) => print(s)), projected: print(polls, true) }));

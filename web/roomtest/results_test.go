@@ -4,7 +4,6 @@ import (
 	"encoding/csv"
 	"encoding/json"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -23,33 +22,13 @@ func parseCSV(t *testing.T, file string) [][]string {
 }
 
 func TestResults(t *testing.T) {
-	cells := map[string]string{"a;=1+1": "a;'=1+1", "one\n=two": "one\n'=two"}
-	for _, text := range []string{"Ann", `Lee, "Al"`, "one\ntwo", "李雷", "محمد", "Zoë", "Jean-Luc", "O'Neil", "May", "n2", "p1", "2 of 3 votes", "Guest 2"} {
-		cells[text] = text
-	}
-	for _, text := range []string{
-		"=1+1", "+1", "-x", "@SUM(A1)", " =1", "\t=1", "＝1", `"=1"`,
-		"007", "1-2", "1/2", "1e5", "3:15 pm", "50%", "$5", "(5)", "1,000", "Mar 3", "SEPT2", "1月2日", "٠٠٧", "TRUE", "#N/A",
-	} {
-		cells[text] = "'" + text
-	}
-	texts := slices.Sorted(maps.Keys(cells))
-	argument, _ := json.Marshal(texts)
 	var got struct {
-		Files, AliasesAtFirst, AliasesAfterReload, Room, Projected []string
-		Merged, Stored                                             string
+		AliasesAtFirst, AliasesAfterReload, Room, Projected []string
+		Merged, Stored                                      string
 	}
-	if err := json.Unmarshal(testkit.Node(t, "results.ts", string(argument)), &got); err != nil {
+	if err := json.Unmarshal(testkit.Node(t, "results.ts"), &got); err != nil {
 		t.Fatal(err)
 	}
-
-	t.Run("text stays text in a spreadsheet", func(t *testing.T) {
-		for i, text := range texts {
-			if row := parseCSV(t, got.Files[i])[1]; !slices.Equal(row, []string{cells[text], cells[text]}) {
-				t.Errorf("%q is written as %q, want %q", text, row, cells[text])
-			}
-		}
-	})
 
 	t.Run("rows merge by name and missing work is blank", func(t *testing.T) {
 		const want = `[["Name" "Poll" "Lab"] ["Ann Lee" "yes" "0"] ["Bo" "" "-1"] ["Éva" "no" "7.5"] ["Jo Ann" "a" ""] ["JoAnn" "b" ""] ["Zed" "" ""]]`

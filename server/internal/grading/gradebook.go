@@ -2,7 +2,6 @@ package grading
 
 import (
 	"regexp"
-	"strconv"
 	"strings"
 )
 
@@ -12,30 +11,30 @@ var groupName = regexp.MustCompile(`(?i)^(group|groupe|grupo|gruppe|groep|team|Ã
 // Gradebook returns the totals in the form that a platform imports, or "" if there is none. column names the assignment. Students
 // without an ID are left out.
 func (g *Grader) Gradebook(p Platform, column string, grades []Grade) string {
-	var rows [][]string
-	var row func(s *Student, total string) []string
+	var rows [][]any
+	var row func(s *Student, total int) []any
 	switch p {
 	case Canvas: // lib/gradebook_importer.rb
-		rows = [][]string{{"Student", "ID", "Section", column}, {"Points Possible", "", "", strconv.Itoa(g.Points())}}
-		row = func(s *Student, total string) []string { return []string{s.Name, s.ID, "", total} }
+		rows = [][]any{{"Student", "ID", "Section", column}, {"Points Possible", "", "", g.Points()}}
+		row = func(s *Student, total int) []any { return []any{s.Name, s.ID, "", total} }
 	case Moodle: // mod/assign/feedback/offline/importgradeslib.php
 		for _, grade := range grades {
 			if groupName.MatchString(grade.Student.Name) {
 				return "" // Moodle would take a group's ID for a participant's
 			}
 		}
-		rows = [][]string{{"Identifier", "Full name", "Grade", "Last modified (grade)"}}
-		row = func(s *Student, total string) []string { return []string{"Participant " + s.ID, s.Name, total, ""} }
+		rows = [][]any{{"Identifier", "Full name", "Grade", "Last modified (grade)"}}
+		row = func(s *Student, total int) []any { return []any{"Participant " + s.ID, s.Name, total, ""} }
 	case Blackboard:
-		rows = [][]string{{"Username", column}}
-		row = func(s *Student, total string) []string { return []string{s.ID, total} }
+		rows = [][]any{{"Username", column}}
+		row = func(s *Student, total int) []any { return []any{s.ID, total} }
 	default:
 		return ""
 	}
 	headers := len(rows)
 	for _, grade := range grades {
 		if grade.Student.ID != "" {
-			rows = append(rows, row(grade.Student, strconv.Itoa(grade.Total())))
+			rows = append(rows, row(grade.Student, grade.Total()))
 		}
 	}
 	if len(rows) == headers {
@@ -43,10 +42,7 @@ func (g *Grader) Gradebook(p Platform, column string, grades []Grade) string {
 	}
 	var b strings.Builder
 	for _, cells := range rows {
-		for i, cell := range cells { // Blackboard requires quotes around every cell
-			cells[i] = `"` + strings.ReplaceAll(asText(cell), `"`, `""`) + `"`
-		}
-		b.WriteString(strings.Join(cells, ",") + "\r\n")
+		writeRow(&b, cells, quotedField)
 	}
 	return b.String()
 }

@@ -7,7 +7,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 
 	"quorumlab/protocols/engine"
@@ -174,9 +173,9 @@ func outcome(grade *Grade, i int) string {
 }
 
 func changesTable(changes []Change) string {
-	rows := [][]string{{"student", "id", "earlier total", "new total", "cause", "checks"}}
+	var rows [][]any
 	for _, c := range changes {
-		rows = append(rows, []string{nameAsText(c.Who), c.ID, strconv.Itoa(c.Before), strconv.Itoa(c.After), c.Cause, strings.Join(c.Checks, " | ")})
+		rows = append(rows, []any{nameAsText(c.Who), c.ID, c.Before, c.After, c.Cause, strings.Join(c.Checks, " | ")})
 	}
-	return table(rows)
+	return table([]string{"student", "id", "earlier total", "new total", "cause", "checks"}, rows)
 }

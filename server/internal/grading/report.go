@@ -1,14 +1,11 @@
 package grading
 
 import (
-	"bytes"
 	"cmp"
-	"encoding/csv"
 	"fmt"
 	"path"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"unicode"
 
@@ -33,15 +30,15 @@ func (g *Grader) Report(grades []Grade, free func(name string) bool) []File {
 	if len(grades) > 0 && grades[0].Student != nil {
 		header = slices.Concat([]string{"student", "id", "late", "attempts", "submitted"}, header, []string{"notes"})
 	}
-	rows := [][]string{header}
+	var rows [][]any
 	for _, grade := range grades {
-		row := append([]string{grade.Name}, r.cells(&grade)...) // with its extension, so that it can't be read as a number or a date
+		row := append([]any{grade.Name}, r.cells(&grade)...) // with its extension, so that it can't be read as a number or a date
 		if s := grade.Student; s != nil {
-			row = slices.Concat([]string{s.Name, s.ID, s.Late, strconv.Itoa(s.Attempts), s.Submitted}, row, []string{strings.Join(s.Notes, " ")})
+			row = slices.Concat([]any{s.Name, s.ID, s.Late, s.Attempts, s.Submitted}, row, []any{strings.Join(s.Notes, " ")})
 		}
 		rows = append(rows, row)
 	}
-	return append(r.files, File{TableFile, table(rows)})
+	return append(r.files, File{TableFile, table(header, rows)})
 }
 
 // A report turns grades into cells, and collects the files that replay their failures.
@@ -70,9 +67,9 @@ func (g *report) header() (header []string) {
 }
 
 // cells returns the points of each check, the total and the failures.
-func (g *report) cells(grade *Grade) (row []string) {
+func (g *report) cells(grade *Grade) (row []any) {
 	for i := range g.columns {
-		row = append(row, strconv.Itoa(grade.Points(i)))
+		row = append(row, grade.Points(i))
 	}
 	var failures []string
 	for _, r := range grade.Failures() {
@@ -98,7 +95,7 @@ func (g *report) cells(grade *Grade) (row []string) {
 	if grade.Stopped != "" {
 		failures = append(failures, engine.Plain(grade.Stopped))
 	}
-	return append(row, strconv.Itoa(grade.Total()), strings.Join(failures, " | "))
+	return append(row, grade.Total(), strings.Join(failures, " | "))
 }
 
 // FreeName returns stem+ext or, if that is not free, the first free name with a number between them.
@@ -190,25 +187,4 @@ func fileStem(s *Submission) string {
 		return stem + "_"
 	}
 	return stem
-}
-
-// formulaStart matches where a spreadsheet would start a formula: at the start of a cell, or after a semicolon, which separates cells in
-// many locales.
-var formulaStart = regexp.MustCompile(`(^|;)([\s"]*[-=+@＝＋－＠])`)
-
-// asText keeps a spreadsheet from reading a cell as a formula.
-func asText(cell string) string { return formulaStart.ReplaceAllString(cell, "$1'$2") }
-
-// table writes CSV for spreadsheets. Excel needs the byte order mark to recognize UTF-8.
-func table(rows [][]string) string {
-	for _, row := range rows {
-		for i, cell := range row {
-			row[i] = asText(cell)
-		}
-	}
-	b := bytes.NewBufferString("\ufeff")
-	w := csv.NewWriter(b)
-	w.UseCRLF = true
-	_ = w.WriteAll(rows) // a Buffer doesn't fail
-	return b.String()
 }

@@ -1,5 +1,6 @@
 // Exports an experiment's data as CSV and its chart as SVG.
 
+import { csvField } from "../share/csv-field";
 import { Words } from "../words/experiment";
 import type { Point } from "./curve";
 
@@ -7,13 +8,14 @@ interface Counted extends Point {
   readonly sample: { readonly trials: number; readonly cut: number } | undefined;
 }
 
-const quoted = (cell: string | number): string => (/[",\n]/.test(String(cell)) ? `"${String(cell).replaceAll('"', '""')}"` : String(cell));
+/** A setting's value is text, such as "5ms", unless it is a plain number. */
+const cellOf = (value: string): string | number => (/^-?\d+(\.\d+)?$/.test(value) ? Number(value) : value);
 
 /** Values are in raw units: proportions in millionths, and times in µs. */
 export function csvOf(points: readonly Counted[]): string {
   const rows: (string | number)[][] = [[Words.value, Words.trials, Words.cut, "own", Words.low, Words.high, Words.published]];
-  for (const { value, sample, own, published } of points) rows.push([value, sample?.trials ?? 0, sample?.cut ?? 0, own?.value ?? "", own?.low ?? "", own?.high ?? "", published ?? ""]);
-  return rows.map((row) => `${row.map(quoted).join(",")}\n`).join("");
+  for (const { value, sample, own, published } of points) rows.push([cellOf(value), sample?.trials ?? 0, sample?.cut ?? 0, own?.value ?? "", own?.low ?? "", own?.high ?? "", published ?? ""]);
+  return rows.map((row) => `${row.map(csvField).join(",")}\n`).join("");
 }
 
 const inlinedStyles = ["fill", "fill-opacity", "stroke", "stroke-width", "stroke-dasharray", "font-family", "font-size", "font-weight"];

@@ -1,11 +1,10 @@
-// Writes the grid as a CSV file for spreadsheets. Like `quorumlab grade` (server/internal/grading/report.go), it puts an apostrophe before
-// text that would be read as a formula. It does the same for text that would become a number or a date.
+// Writes the grid as a CSV file for spreadsheets. Like a student's name in `quorumlab grade`, text that would become a number or a date gets
+// an apostrophe.
 
+import { csvField } from "../share/csv-field";
 import { Words } from "../words/results";
 import { cellOf, type Table } from "./rows";
 
-/** Where a formula could start: at the start of a cell, or of what is a cell or a row in locales that don't separate cells by commas. */
-const formulaStart = /(^|[;\t\r\n])([\s"]*[-=+@＝＋－＠])/g;
 /** Booleans and error values. */
 const constant = /^\s*(true|false|#[a-z/\d]+[!?]?)\s*$/i;
 
@@ -27,11 +26,9 @@ function dateWords(): Set<string> {
 }
 
 function field(value: string | number | undefined, dates: ReadonlySet<string>): string {
-  if (typeof value !== "string") return String(value ?? "");
-  let text = value.replace(formulaStart, "$1'$2");
+  if (typeof value !== "string") return csvField(value ?? "");
   const converted = constant.test(value) || (/\p{Nd}/u.test(value) && wordsIn(value.replace(unitLetter, "$1")).every((word) => dates.has(word)));
-  if (converted && !text.startsWith("'")) text = `'${text}`;
-  return /[",;\t\r\n]|^\s|\s$/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+  return csvField(converted && !value.startsWith("'") ? `'${value}` : value);
 }
 
 /** Missing work is blank. Excel needs the byte order mark to recognize UTF-8. */
