@@ -6,7 +6,6 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"os"
 	"runtime/debug"
 	"strconv"
 	"strings"
@@ -17,6 +16,7 @@ import (
 	"quorumlab/protocols/search"
 	"quorumlab/protocols/search/bounds"
 	"quorumlab/protocols/sim"
+	"quorumlab/server/internal/terminal"
 )
 
 // Exit codes that are specific to check.
@@ -349,14 +349,7 @@ func (m *Main) search(ctx context.Context, p *engine.Protocol, opts search.Optio
 
 const progressEvery = 500 * time.Millisecond
 
-func (m *Main) atTerminal() bool {
-	f, ok := m.Stderr.(*os.File)
-	if !ok {
-		return false
-	}
-	info, err := f.Stat()
-	return err == nil && info.Mode()&os.ModeCharDevice != 0
-}
+func (m *Main) atTerminal() bool { return terminal.Is(m.Stderr) }
 
 // A finding is the result of an exhaustive search.
 type finding struct {

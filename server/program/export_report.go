@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"quorumlab/server/internal/staticsite"
+	"quorumlab/server/internal/terminal"
 )
 
 // exportProgress shows one line that updates on a terminal, and one line per stage elsewhere.
@@ -17,7 +18,7 @@ type exportProgress struct {
 }
 
 func newExportProgress(to io.Writer) *exportProgress {
-	return &exportProgress{to: to, terminal: isTerminal(to)}
+	return &exportProgress{to: to, terminal: terminal.Is(to)}
 }
 
 func (p *exportProgress) show(stage string, done, total int) {

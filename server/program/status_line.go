@@ -3,8 +3,9 @@ package program
 import (
 	"fmt"
 	"io"
-	"os"
 	"time"
+
+	"quorumlab/server/internal/terminal"
 )
 
 // statusInterval is how often a status is printed where it can't replace the last one, as in a log.
@@ -18,16 +19,7 @@ type statusLine struct {
 }
 
 func newStatusLine(to io.Writer) *statusLine {
-	return &statusLine{to: to, terminal: isTerminal(to), shown: time.Now()}
-}
-
-func isTerminal(w io.Writer) bool {
-	f, ok := w.(*os.File)
-	if !ok {
-		return false
-	}
-	info, err := f.Stat()
-	return err == nil && info.Mode()&os.ModeCharDevice != 0
+	return &statusLine{to: to, terminal: terminal.Is(to), shown: time.Now()}
 }
 
 func (s *statusLine) show(status string) {
