@@ -77,6 +77,16 @@ const (
 	tryMinutes      = 15
 )
 
+// The words of the stages for a figure with a curtain, a replay, and a challenge without a solution. [pages.TeachWords] has the others.
+const (
+	clientViewHeading     = "What {client} knows"
+	replayHeading         = "The same run with one change"
+	classWatchesReplay    = "watches the run again, with the change from the correct answer."
+	pressReplay           = "Play"
+	impossibleForTeacher  = "It can’t be done, so ask the class why. {why}"
+	impossibleForStudents = "If you think that it can’t be done, be ready to say why."
+)
+
 // playedInClass names the protocol whose nodes a class plays, by lesson.
 var playedInClass = map[string]string{
 	"two-phase-commit": "twophase", "saga-orchestrated": "saga", "elections": "raft-small", "replicated-log": "raft-small", "paxos": "paxos",
@@ -145,16 +155,16 @@ func (p *planner) predict(b *lesson.Predict) {
 	}
 	switch {
 	case f.Curtain != nil: // the point is that several runs look alike, which the figure's title may say
-		x.Heading, x.Class = pages.Put(w.ClientView, "client", f.Curtain.Client.Source), w.VotesThenSees
+		x.Heading, x.Class = pages.Put(clientViewHeading, "client", f.Curtain.Client.Source), w.VotesThenSees
 		p.add(x, voteMinutes, w.PressReveal)
 	case answering != shown: // the class must see what went wrong before it can choose what would have prevented that
 		replay := pages.Stage{
-			Heading: w.ReplayHeading, Part: x.Part, Class: w.Replays,
+			Heading: replayHeading, Part: x.Part, Class: classWatchesReplay,
 			Opens: x.Opens, Branch: answering, At: x.At, Until: b.Until.Source, View: x.View,
 		}
 		x.Class, x.Branch, x.At = w.VotesThenSees, shown, b.Until.Source
 		p.add(x, voteMinutes-replayMinutes, w.PressReveal)
-		p.add(replay, replayMinutes, w.PressReplay)
+		p.add(replay, replayMinutes, []string{pressReplay})
 	default:
 		x.Class, x.Branch, x.Until = w.Foretells, shown, b.Until.Source
 		p.add(x, voteMinutes, w.PressVote)
@@ -184,8 +194,8 @@ func (p *planner) challenge(c *lesson.Challenge) {
 		Opens: p.run(f.Name), View: lesson.ReadOff(f.View), Challenge: task,
 	}
 	if c.Impossible {
-		x.Class += " " + pages.Put(w.Impossible, "why", lesson.Plain(c.Won.Source))
-		task.Limits = append(task.Limits, w.MayBeImpossible)
+		x.Class += " " + pages.Put(impossibleForTeacher, "why", lesson.Plain(c.Won.Source))
+		task.Limits = append(task.Limits, impossibleForStudents)
 	}
 	p.add(x, tryMinutes, w.PressTry)
 }

@@ -49,9 +49,18 @@ func routeReport(w *sim.World) (lines []string) {
 		lines = append(lines, fmt.Sprintf("availability of %s: %d.%d%% (%d of %d failed)", a.Route, permille/10, permille%10, a.Failed, sent))
 	}
 	for _, o := range results.Outages {
-		lines = append(lines, "outage of "+o.String())
+		lines = append(lines, "outage of "+describeOutage(o))
 	}
 	return lines
+}
+
+// describeOutage says what failed and when: "book: 158 of 158 requests failed for 4 s from 10 s".
+func describeOutage(o inspect.Outage) string {
+	if o.Always {
+		return o.Route + ": no request was confirmed"
+	}
+	return fmt.Sprintf("%s: %d of %d requests failed for %s from %s", o.Route, o.Failed, o.Sent,
+		engine.Duration(o.End-o.Start).Rounded().Readable(), engine.Duration(o.Start).Rounded().Readable())
 }
 
 // routesToJSON returns nil unless the run is a system's.
@@ -70,7 +79,7 @@ func routesToJSON(w *sim.World) *jsonRoutes {
 		t.Availability = append(t.Availability, jsonRoute{a.Route, a.Served, a.Failed})
 	}
 	for _, o := range results.Outages {
-		t.Outages = append(t.Outages, o.String())
+		t.Outages = append(t.Outages, describeOutage(o))
 	}
 	return t
 }

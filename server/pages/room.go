@@ -55,7 +55,6 @@ type Teach struct {
 	Told      bool     // whether the server was told its address
 	Plan      []Stage
 	Parts     []catalog.Part // each lesson has a plan of its own
-	Ready     string         // the plan as JSON, for "Start class"
 }
 
 // TeachLesson is a class on one lesson.

@@ -23,30 +23,27 @@ type DoorWords struct {
 
 // TeachWords are those of the page for teachers.
 type TeachWords struct {
-	Title, Description                            string
-	AddressesHere, NoAddress                      string
-	Plan, PlanAbout                               string
-	Minutes                                       string // {from} {to}
-	TheClass, YouPress, OpensRoom                 string
-	YouAsk, Right, ToReach                        string
-	Stages                                        []Stage
-	Plans, PlansAbout                             string // a class on each lesson
-	PlanOf, PlanOfAbout                           string // {lesson}
-	Foretells, TriesHeading, Tries                string // what the class does; {ask}
-	PlanBegins                                    string
-	VotesThenSees                                 string // what it does where no single run shows the answer
-	ClientView                                    string // {client}: the heading of a figure that shows only what one client sees
-	ReplayHeading, Replays                        string // the stage that plays the correct option's run
-	Impossible, MayBeImpossible                   string // of a challenge without a solution: for the teacher, with {why}, and for students
-	PressInvite, PressNext                        string
-	PressVote, PressReveal, PressReplay, PressTry []string
-	Incident                                      string // {number}
-	OnCall                                        string // what the class does
-	PressIncident                                 []string
-	RolesHeading, PlaysRoles                      string // the stage at tables, and what the class does there
-	PressRoles                                    []string
-	RolesTry                                      string
-	HomeHeading, HomeAbout, HomeJoin, HomeHow     string // on the front page
+	Title, Description                        string
+	AddressesHere, NoAddress                  string
+	Plan, PlanAbout                           string
+	Minutes                                   string // {from} {to}
+	TheClass, YouPress, OpensRoom             string
+	YouAsk, Right, ToReach                    string
+	Stages                                    []Stage
+	Plans, PlansAbout                         string // a class on each lesson
+	PlanOf, PlanOfAbout                       string // {lesson}
+	Foretells, TriesHeading, Tries            string // what the class does; {ask}
+	PlanBegins                                string
+	VotesThenSees                             string // what it does where no single run shows the answer
+	PressInvite, PressNext                    string
+	PressVote, PressReveal, PressTry          []string
+	Incident                                  string // {number}
+	OnCall                                    string // what the class does
+	PressIncident                             []string
+	RolesHeading, PlaysRoles                  string // the stage at tables, and what the class does there
+	PressRoles                                []string
+	RolesTry                                  string
+	HomeHeading, HomeAbout, HomeJoin, HomeHow string // on the front page
 
 	// Deprecated: Only the deprecated page [Teach] shows these.
 	Lede, OpenWith, Rooms, RoomsAbout, Before, BeforeAbout, OnYourOwn, OnAServer, Told, Roles, RolesAbout, RolesLink string

@@ -8,7 +8,10 @@ import (
 
 	"github.com/chromedp/chromedp/kb"
 
-	"quorumlab/web/fullhouse"
+	"quorumlab/protocols/all"
+	"quorumlab/server"
+	"quorumlab/server/catalog"
+	"quorumlab/web/internal/testsite"
 )
 
 // storyButton is the home page's visible button that does something.
@@ -90,7 +93,14 @@ func TestWithReducedMotionHomeOpensAtThePauseWithItsButtonOnTheFirstScreen(t *te
 // heroHome returns the URL of a home page with Kafka's sandbox in place of the story.
 func heroHome(t *testing.T) string {
 	t.Helper()
-	address, stop, err := fullhouse.ServeHero()
+	hero := all.Protocol(catalog.Hero)
+	playable, err := catalog.New([]catalog.Protocol{
+		{Name: hero.Name, Title: hero.Title, Module: all.Families()[hero.Name], Sandbox: catalog.SandboxOf(hero)},
+	}, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	address, stop, err := testsite.Serve(server.Config{Catalog: playable, Hero: hero.Name})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -3,22 +3,18 @@
 package fullhouse
 
 import (
-	"context"
 	_ "embed"
 	"fmt"
 	"io/fs"
-	"log/slog"
-	"net"
 	"strings"
 	"testing/fstest"
 
 	"quorumlab/protocols"
-	"quorumlab/protocols/all"
 	"quorumlab/server"
-	"quorumlab/server/assets"
 	"quorumlab/server/catalog"
 	"quorumlab/server/lesson"
 	"quorumlab/server/reference"
+	"quorumlab/web/internal/testsite"
 )
 
 // Each line is one entry: id | name | topic | description. A protocol has its shape before the description.
@@ -42,39 +38,7 @@ func Serve(n int) (site string, stop func() error, err error) {
 	if err != nil {
 		return "", nil, err
 	}
-	return serve(server.Config{Catalog: c, Lessons: course, Featured: catalog.Featured, Moment: catalog.FeaturedMoment})
-}
-
-// ServeHero is like Serve, for a site that has only the sandbox of [catalog.Hero], on its home page.
-func ServeHero() (site string, stop func() error, err error) {
-	hero := all.Protocol(catalog.Hero)
-	c, err := catalog.New([]catalog.Protocol{
-		{Name: hero.Name, Title: hero.Title, Module: all.Families()[hero.Name], Sandbox: catalog.SandboxOf(hero)},
-	}, nil)
-	if err != nil {
-		return "", nil, err
-	}
-	return serve(server.Config{Catalog: c, Hero: hero.Name})
-}
-
-func serve(c server.Config) (site string, stop func() error, err error) {
-	c.Log = slog.New(slog.DiscardHandler)
-	c.Assets, err = assets.Embedded()
-	if err != nil {
-		return "", nil, err
-	}
-	s, err := server.New(c)
-	if err != nil {
-		return "", nil, err
-	}
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		return "", nil, err
-	}
-	ctx, cancel := context.WithCancel(context.Background())
-	ended := make(chan error, 1)
-	go func() { ended <- s.Run(ctx, listener, nil) }()
-	return "http://" + listener.Addr().String(), func() error { cancel(); return <-ended }, nil
+	return testsite.Serve(server.Config{Catalog: c, Lessons: course, Featured: catalog.Featured, Moment: catalog.FeaturedMoment})
 }
 
 func rows(table string, n int) [][]string {

@@ -7,7 +7,6 @@ import (
 	"quorumlab/protocols/compose/internal/findings"
 	"quorumlab/protocols/compose/internal/machine"
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/sim"
 )
 
@@ -34,15 +33,6 @@ type Outage struct {
 	Sent, Failed int
 	Always       bool   // the route served no request in the whole run
 	First        string // the first failed request
-}
-
-// String says what failed and when: "book: 158 of 158 requests failed for 4 s from 10 s".
-func (o Outage) String() string {
-	if o.Always {
-		return o.Route + ": no request was confirmed"
-	}
-	return say.Sprintf("%s: %d of %d requests failed for %s from %s", o.Route, o.Failed, o.Sent,
-		engine.Duration(o.End-o.Start).Rounded().Readable(), engine.Duration(o.Start).Rounded().Readable())
 }
 
 // A judgment has the findings of a run, by the name of their count.
