@@ -41,7 +41,7 @@ var (
 	ErrExpired = refusal(http.StatusNotFound, "expired", "This class has expired. The site administrator can still restore it for a few days.")
 	ErrDamaged = refusal(http.StatusConflict, "damaged",
 		"A storage failure on the server damaged this class. Ask the site administrator to restore a backup.")
-	ErrStudentKey = refusal(http.StatusForbidden, "pass",
+	errStudentKey = refusal(http.StatusForbidden, "pass",
 		"This device is not in the class. Your teacher has replaced it or removed you, or the link is incomplete. Join with the class code.")
 	ErrRoomGone = refusal(http.StatusNotFound, "gone", "This meeting's room no longer exists.")
 	ErrTooLarge = refusal(http.StatusRequestEntityTooLarge, "limit",

@@ -75,7 +75,7 @@ func (c *class) identify(ctx context.Context, key string) (own, student row, err
 		student, err = c.row(ctx, c.merges.studentOf(id))
 	}
 	if err != nil || !opens(key, own.KeyHash) || c.merges.isLost(id) {
-		return row{}, row{}, cmp.Or(ignore(err, errNoStudent), ErrStudentKey)
+		return row{}, row{}, cmp.Or(ignore(err, errNoStudent), errStudentKey)
 	}
 	return own, student, nil
 }

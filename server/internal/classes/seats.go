@@ -110,5 +110,5 @@ func (g Gate) Admits(ctx context.Context, room, who, key string) (bool, error) {
 		return who == participantID(room, teacherRow), nil
 	}
 	m, _, err := g.class.MemberWith(ctx, key)
-	return slices.Contains(participantIDs(room, m.Rows), who), ignore(err, ErrStudentKey, errNotAdmitted)
+	return slices.Contains(participantIDs(room, m.Rows), who), ignore(err, errStudentKey, errNotAdmitted)
 }

@@ -20,7 +20,7 @@ type Store struct {
 	streams []*diagnosis
 }
 
-// Repair checks a store that is not running. It moves damaged bytes to [DamagedDir], restores documents from the inventory, and completes
+// Repair checks a store that is not running. It moves damaged bytes to damagedDir, restores documents from the inventory, and completes
 // purges. If it is interrupted, the next call finishes the work.
 //
 // It returns [ErrUnusable], and changes nothing, if a file can't be opened or read, or if a whole stream is gone and acceptLoss is false.
@@ -63,10 +63,10 @@ func (s *Store) checkSpace() error {
 }
 
 func (s *Store) saveDamage() (err error) {
-	if err := os.MkdirAll(s.path(DamagedDir), 0o700); err != nil {
+	if err := os.MkdirAll(s.path(damagedDir), 0o700); err != nil {
 		return err
 	}
-	s.Saved, err = os.MkdirTemp(s.path(DamagedDir), time.Now().UTC().Format("20060102-150405-"))
+	s.Saved, err = os.MkdirTemp(s.path(damagedDir), time.Now().UTC().Format("20060102-150405-"))
 	if err != nil {
 		return err
 	}
@@ -85,7 +85,7 @@ func (s *Store) saveDamage() (err error) {
 	if err != nil {
 		return err
 	}
-	return errors.Join(replaceFile(filepath.Join(s.Saved, "report.json"), text), syncDir(s.path(DamagedDir)))
+	return errors.Join(replaceFile(filepath.Join(s.Saved, "report.json"), text), syncDir(s.path(damagedDir)))
 }
 
 func (s *Store) repair(d *diagnosis) error {

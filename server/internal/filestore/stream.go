@@ -25,8 +25,8 @@ type Stream struct {
 const (
 	streamsDir    = "jetstream/$G/streams"
 	inventoryFile = "inventory"
-	// DamagedDir has a folder for each repair that found damage.
-	DamagedDir = "damaged"
+	// damagedDir has a folder for each repair that found damage.
+	damagedDir = "damaged"
 )
 
 func (s Stream) dir() string            { return streamsDir + "/" + s.Name }

@@ -13,8 +13,8 @@ import (
 )
 
 const (
-	// Grace is the uptime for which expired data stays hidden before it is purged.
-	Grace = 7 * 24 * time.Hour
+	// grace is the uptime for which expired data stays hidden before it is purged.
+	grace = 7 * 24 * time.Hour
 	// startGrace is how long a process purges nothing. It may have started on a backup in which some data's grace was nearly over.
 	startGrace = time.Hour
 )
@@ -55,7 +55,7 @@ func (m *Mark) Advance(expired bool, up Uptime) Step {
 	case !m.Hidden() || *m.HiddenAt > up.Total: // the total starts again if its document is lost
 		m.HiddenAt = &up.Total
 		return Hide
-	case up.Total-*m.HiddenAt >= Grace && up.Process >= startGrace:
+	case up.Total-*m.HiddenAt >= grace && up.Process >= startGrace:
 		return Purge
 	}
 	return None

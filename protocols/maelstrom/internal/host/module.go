@@ -11,9 +11,9 @@ import (
 	"quorumlab/protocols/maelstrom/internal/node"
 )
 
-// StepLimit is how much real time a step may take. After that, Step returns [node.ErrStalled]. A busy loop that reads the clock
+// defaultStepLimit is how much real time a step may take. After that, Step returns [node.ErrStalled]. A busy loop that reads the clock
 // takes many short steps, which count as one.
-const StepLimit = 10 * time.Second
+const defaultStepLimit = 10 * time.Second
 
 // A Module is a WASI module, with the child process that runs its guests. It implements [node.Module].
 //
@@ -41,7 +41,7 @@ func Load(ctx context.Context, wasmPath string, args []string) (*Module, error) 
 		}
 	}
 	variables, names := variablesFor(code, os.Environ())
-	m := &Module{Variables: names, stepLimit: StepLimit}
+	m := &Module{Variables: names, stepLimit: defaultStepLimit}
 	m.load = frame{op: opLoad, parts: [3][]byte{code, packStrings(args), packStrings(variables)}}
 	m.busy = map[uint64]time.Duration{}
 	if err := m.Reset(ctx); err != nil {

@@ -86,7 +86,7 @@ func TestAStalledOrCanceledStepEndsAndAResetRecovers(t *testing.T) {
 	wantEqual(t, err, node.ErrStalled)
 	must(t, spinner.Kill(t.Context()))
 
-	m.stepLimit = StepLimit
+	m.stepLimit = defaultStepLimit
 	must(t, m.Reset(t.Context()))
 	wantEqual(t, startGuest(t, m, 1).step("echo alive"), "alive\n")
 	_, err = g.Step(t.Context(), 0, nil)
