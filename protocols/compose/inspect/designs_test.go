@@ -21,7 +21,6 @@ type design struct {
 	store, way  string // the engine, and how the canvas writes to it
 	queue, lock string // engines, or ""
 	proxied     bool
-	limited     bool        // it has a rate limit
 	looksIn     string      // the store that look reads, or ""
 	incidentAt  engine.Time // 0 without an incident
 }
@@ -143,7 +142,6 @@ func (d *design) addGuards(writer string) {
 		d.do("add etcd")
 		d.mustConnect("book", writer+" locks lock")
 	case 2:
-		d.limited = true
 		d.do("add memcached")
 		d.mustConnect("book", "api cache rate-limit")
 	}

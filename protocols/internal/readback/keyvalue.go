@@ -14,7 +14,6 @@ import (
 // Every value is written once. Runs alternate between a new key for each write, where every loss shows in the end, and three keys that
 // are overwritten. A store without $key is a single register.
 type KeyValue struct {
-	Role     string // of the clients; "" means "client"
 	Put, Get string
 	Delete   string // may be empty
 
@@ -39,13 +38,6 @@ type access struct {
 	writes     bool
 }
 
-func (kv *KeyValue) clients(r *Run) []engine.NodeID {
-	if kv.Role == "" {
-		return r.Nodes("client")
-	}
-	return r.Nodes(kv.Role)
-}
-
 func fill(template, key, value string) string {
 	return strings.NewReplacer("$key", key, "$value", value).Replace(template)
 }
@@ -62,7 +54,7 @@ func (kv *KeyValue) Work(r *Run, round int) {
 		written, read = 1+r.Rand.IntN(3), 1+r.Rand.IntN(3)
 	}
 	issue := func(template string, a access) {
-		clients := kv.clients(r)
+		clients := r.Nodes("client")
 		if a.op = r.Command("%v %s", clients[r.Rand.IntN(len(clients))], fill(template, a.key, a.value)); a.op != 0 {
 			kv.accesses = append(kv.accesses, a)
 		}
@@ -136,7 +128,7 @@ func (kv *KeyValue) values(out any) []string {
 
 // readFinally returns all values that the final reads find, or nil if none of them succeeds.
 func (kv *KeyValue) readFinally(r *Run, key string) (values []string) {
-	clients := kv.clients(r)
+	clients := r.Nodes("client")
 	reads := kv.Final
 	if reads == nil {
 		reads = slices.Repeat([]string{kv.Get}, len(clients))

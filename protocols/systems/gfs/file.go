@@ -7,10 +7,7 @@ import (
 )
 
 // A chunk is 64 MB (§2.5), drawn as 8 cells of 8 MB. A record is at most a quarter of a chunk (§3.3).
-const (
-	perChunk  = 8
-	recordMax = perChunk / 4
-)
+const perChunk = 8
 
 // A Cell is 8 MB of a chunk.
 type Cell struct {

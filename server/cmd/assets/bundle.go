@@ -281,9 +281,8 @@ type metafile struct {
 		Imports []struct{ Path, Kind string }
 	}
 	Outputs map[string]struct {
-		EntryPoint string
-		Imports    []struct{ Path, Kind string }
-		Inputs     map[string]any
+		Imports []struct{ Path, Kind string }
+		Inputs  map[string]any
 	}
 }
 

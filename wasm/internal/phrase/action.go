@@ -11,37 +11,35 @@ import (
 type Action struct {
 	Verb  string
 	Title string // "n1 crashes"
-	Past  string // "n1 crashed"
 	Fault bool   // it changes the cluster or the network, rather than one message or timer
-	Rank  int    // among actions at the same time, the lowest is the most significant
 }
 
-// wordings has a line for each verb, most significant first: the title, the title for several nodes if there is one, and the past tense.
+// wordings has a line for each verb, most significant first: the verb, its title, and the title for several nodes if there is one.
 // % stands for the first argument, and & for the second, or for the option of decide.
-const wordings = `lose|% loses its disk|% lose their disks|% lost a disk
-crash|% crashes|% crash|% crashed
-remove|% is removed|% are removed|% left the cluster
-partition|Network partition||the network was partitioned
-isolate|% is isolated|% are isolated|% became isolated
-cut|Link from % to & is cut||the link from % to & was cut
-pause|% pauses|% pause|% paused
-slow|% slows down|% slow down|% slowed down
-skew|%'s clock is skewed|The clocks of % are skewed|the clock of % was skewed
-fail|Random crashes begin||random crashes began
-add|A new % joins||a new % joined
-restart|% restarts|% restart|% restarted
-resume|% resumes|% resume|% resumed
-heal|The network heals||the network healed
-link|Link from % to & changes||the link from % to & changed
-set|Setting changes: %||% was set
-region|Nodes move to %||nodes moved to %
-drop|A message is dropped|Messages are dropped|a message was dropped
-hold|Messages are held back||messages were held back
-release|Held messages are released||held messages were released
-duplicate|A message is sent again||a message was duplicated
-delay|A message is delayed||a message was delayed
-load|A workload begins||a workload began
-decide|% will choose “&”|% will choose “&”|% had a decision set`
+const wordings = `lose|% loses its disk|% lose their disks
+crash|% crashes|% crash
+remove|% is removed|% are removed
+partition|Network partition|
+isolate|% is isolated|% are isolated
+cut|Link from % to & is cut|
+pause|% pauses|% pause
+slow|% slows down|% slow down
+skew|%'s clock is skewed|The clocks of % are skewed
+fail|Random crashes begin|
+add|A new % joins|
+restart|% restarts|% restart
+resume|% resumes|% resume
+heal|The network heals|
+link|Link from % to & changes|
+set|Setting changes: %|
+region|Nodes move to %|
+drop|A message is dropped|Messages are dropped
+hold|Messages are held back|
+release|Held messages are released|
+duplicate|A message is sent again|
+delay|A message is delayed|
+load|A workload begins|
+decide|% will choose “&”|% will choose “&”`
 
 // firstMinor is the rank of the first verb that is not a fault.
 const firstMinor = 17
@@ -59,7 +57,7 @@ func Actions(lines []string) (all []Action) {
 		}
 		if len(args) > 0 {
 			a := describe(forms, args)
-			a.Rank, a.Fault = rank, rank < firstMinor && !isSchedule(a.Verb, args)
+			a.Fault = rank < firstMinor && !isSchedule(a.Verb, args)
 			all = append(all, a)
 		}
 	}
@@ -76,7 +74,7 @@ func isSchedule(verb string, args [][]string) bool {
 
 // describe fills in one line of wordings. args are the arguments of each action with its verb.
 func describe(forms []string, args [][]string) Action {
-	verb, title, several, past := forms[0], forms[1], forms[2], forms[3]
+	verb, title, several := forms[0], forms[1], forms[2]
 	var subjects []string
 	for _, a := range args {
 		if len(a[0]) == 1 && verb != "region" { // "a loses its disk" would read as an article
@@ -94,33 +92,29 @@ func describe(forms []string, args [][]string) Action {
 	case verb == "decide" && slices.ContainsFunc(args, func(a []string) bool { return a[2] != second }):
 		title, subject = "Decisions are set for %", List(subjects, "and")
 	case verb == "cut" && len(args) > 1 && len(subjects) == 1:
-		title, past = "% is cut off", "% was cut off"
+		title = "% is cut off"
 	case verb == "cut" && len(args) > 1:
-		title, past = "Network partition", "the network was partitioned"
+		title = "Network partition"
 	case isSchedule(verb, args) && len(args) == 1 && slices.Contains(args[0], "count=1") && !strings.Contains(subject, ","):
-		title, past = "A crash is scheduled", "a crash was scheduled"
+		title = "A crash is scheduled"
 	case isSchedule(verb, args):
-		title, past = "Crashes are scheduled", "crashes were scheduled"
+		title = "Crashes are scheduled"
 	case verb == "link" && len(args) > 1:
-		title, past = "The network changes", "the network changed"
+		title = "The network changes"
 	case verb == "slow" && args[0][1] == "speed=100%":
-		title, past = "% is back to full speed", "% recovered"
+		title = "% is back to full speed"
 	case verb == "skew" && len(args) == 1 && args[0][1] == "rate=100%" && args[0][2] == "":
-		title, past = "%'s clock runs at the normal rate", "the clock of % was set to the normal rate"
+		title = "%'s clock runs at the normal rate"
 	case several != "" && len(subjects) > 2:
 		title, subject = several, say.Sprintf("%d nodes", len(subjects))
 	case several != "" && len(subjects) > 1:
 		title, subject = several, List(subjects, "and")
 	}
-	fill := func(form string) string {
-		before, after, found := strings.Cut(form, "&")
-		if found {
-			form = before + second + after
-		}
-		if before, after, found = strings.Cut(form, "%"); found {
-			return before + subject + after
-		}
-		return form
+	if before, after, found := strings.Cut(title, "&"); found {
+		title = before + second + after
 	}
-	return Action{Verb: verb, Title: fill(title), Past: fill(past)}
+	if before, after, found := strings.Cut(title, "%"); found {
+		title = before + subject + after
+	}
+	return Action{Verb: verb, Title: title}
 }

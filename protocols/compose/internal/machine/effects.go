@@ -10,7 +10,6 @@ import (
 
 // effects are the reads of an audit that found one request, and the reads that should have.
 type effects struct {
-	audit          *AuditState
 	vars           *vars
 	found, missing []*plan.Step
 	absent         bool // the last read did not find it
@@ -32,7 +31,7 @@ func (p *Process) upToAbsence(v vars) vars {
 
 // describeEffects says which effects of a failed or lost request remain, and where.
 func (p *Process) describeEffects(v *Verdict, read *vars) {
-	e := effects{audit: &p.Audit, vars: read}
+	e := effects{vars: read}
 	for _, r := range read.Readings {
 		if step := p.plan.Steps[r.Step]; p.Audit.finds(step, r.Value, read) {
 			e.found = append(e.found, step)

@@ -121,10 +121,7 @@ func (p *parser) function() *Function {
 			break
 		}
 		param := Param{Name: strings.TrimSuffix(parameterIdent(e).Name, PositionalOnly)}
-		if b, ok := e.(*syntax.BinaryExpr); ok {
-			param.HasDefault = true
-			param.Default, param.Literal = Literal(b.Y)
-		}
+		_, param.HasDefault = e.(*syntax.BinaryExpr)
 		f.Params = append(f.Params, param)
 	}
 	return f

@@ -153,8 +153,6 @@ type Function struct {
 type Param struct {
 	Name       string
 	HasDefault bool
-	Default    any  // set if Literal is
-	Literal    bool // the default is a literal
 }
 
 // Constant is a name with a literal value, as [Literal] returns it.

@@ -64,7 +64,7 @@ func TestDeclarations(t *testing.T) {
 			{m.Constants, []Constant{{"N", 5, int64(-3), nil}, {"RATES", 6, []any{0.5, []any{nil, true}, []any{"a"}}, nil}}},
 			{class.Attributes, []Constant{{"count", 12, int64(2), nil}}},
 			{[]any{method.Name, method.Def.Name.Name, method.Line, method.Variadic}, []any{"on_m", "A.on_m", 13, true}},
-			{method.Params, []Param{{Name: "self"}, {Name: "sender"}, {"n", true, int64(1), true}, {Name: "k", HasDefault: true}}},
+			{method.Params, []Param{{Name: "self"}, {Name: "sender"}, {Name: "n", HasDefault: true}, {Name: "k", HasDefault: true}}},
 			{seen, []string{"x", "y", "m"}},
 		} {
 			if !reflect.DeepEqual(pair[0], pair[1]) {

@@ -18,7 +18,6 @@ type status struct {
 	ID       string // hexadecimal
 	Term     uint64
 	State    string `json:"raftState"`
-	Commit   uint64
 	Applied  uint64
 	Progress map[string]struct{ Match uint64 } // by ID; only a leader has it
 }
