@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"bytes"
 	"strings"
 
 	"quorumlab/protocols/engine"
@@ -46,6 +47,9 @@ func (p *past) Returned(id engine.OpID) engine.Moment {
 }
 
 // list returns a listing up to the world's event. read adds the moments of one event that has not been read yet.
+//
+// read sees every event of the run, so it must not allocate for those that it skips. In a module without inlining, a loop over an
+// iterator would move m to the heap at each call: such loops belong in functions of their own.
 func (p *past) list(key listingKey, read func(l *listing, e *Event, m engine.Moment)) engine.Moments {
 	t := p.trace
 	if t == nil {
@@ -73,19 +77,23 @@ func (p *past) list(key listingKey, read func(l *listing, e *Event, m engine.Mom
 
 func (p *past) Actions() engine.Moments {
 	return p.list(listingKey{method: "actions"}, func(l *listing, e *Event, m engine.Moment) {
-		if e.Kind != KindAction {
-			return
+		if e.Kind == KindAction {
+			l.addAction(m, string(p.trace.Bytes(e.Off, e.Len)))
 		}
-		m.Text = string(p.trace.Bytes(e.Off, e.Len))
-		m.Name, _, _ = strings.Cut(m.Text, " ")
-		for word := range strings.FieldsSeq(m.Text) {
-			if id, err := engine.ParseID(word); err == nil {
-				m.Node = id
-				break
-			}
-		}
-		l.moments = append(l.moments, m)
 	})
+}
+
+// addAction adds the moment of an action's line.
+func (l *listing) addAction(m engine.Moment, line string) {
+	m.Text = line
+	m.Name, _, _ = strings.Cut(line, " ")
+	for word := range strings.FieldsSeq(line) {
+		if id, err := engine.ParseID(word); err == nil {
+			m.Node = id
+			break
+		}
+	}
+	l.moments = append(l.moments, m)
 }
 
 func (p *past) Statuses() engine.Moments {
@@ -126,14 +134,25 @@ func (p *past) Sent(sample any) engine.Moments {
 }
 
 func (p *past) Remembered(topic string) engine.Moments {
+	word := []byte(topic)
 	return p.list(listingKey{method: "remembered", topic: topic}, func(l *listing, e *Event, m engine.Moment) {
-		for line := range strings.Lines(string(p.trace.Bytes(e.Notes, uint32(e.NotesLen)))) {
-			var ok bool
-			if m.Text, m.N, ok = engine.Memo(line, topic); ok {
-				l.moments = append(l.moments, m)
-			}
+		if e.NotesLen == 0 {
+			return
+		}
+		if notes := p.trace.Bytes(e.Notes, uint32(e.NotesLen)); bytes.Contains(notes, word) {
+			l.addMemos(m, string(notes), topic)
 		}
 	})
+}
+
+// addMemos adds a moment for each of an event's notes that remembers a topic.
+func (l *listing) addMemos(m engine.Moment, notes, topic string) {
+	for line := range strings.Lines(notes) {
+		var ok bool
+		if m.Text, m.N, ok = engine.Memo(line, topic); ok {
+			l.moments = append(l.moments, m)
+		}
+	}
 }
 
 func (p *past) value(off, n uint32) any {
