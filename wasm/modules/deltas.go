@@ -65,9 +65,7 @@ func findFuncTables(data *image) (funcTables, bool) {
 	if head < 0 || !data.has(head, headList+8) {
 		return funcTables{}, false
 	}
-	// The module's data begins with the addresses of the header and of the functions' names.
-	names := uint64(head) + data.number(head+headNames)
-	module := data.find(binary.LittleEndian.AppendUint64(binary.LittleEndian.AppendUint64(nil, uint64(head)), names))
+	module := data.moduleData(head)
 	if module < 0 || !data.has(module, moduleSize) {
 		return funcTables{}, false
 	}
@@ -81,6 +79,12 @@ func findFuncTables(data *image) (funcTables, bool) {
 	}
 	sameList := data.number(module+moduleList) == uint64(list)
 	return t, sameList && t.valid(data)
+}
+
+// moduleData returns the address of runtime.moduledata, or -1. It begins with the addresses of the header and of the functions' names.
+func (d *image) moduleData(head int) int {
+	names := uint64(head) + d.number(head+headNames)
+	return d.find(binary.LittleEndian.AppendUint64(binary.LittleEndian.AppendUint64(nil, uint64(head)), names))
 }
 
 // valid checks the invariant of funcTables, and that the numbers are as predictable as the pass assumes.

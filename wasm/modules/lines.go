@@ -34,7 +34,9 @@ const (
 
 	// Among the tables and the other data (internal/abi, symtab.go):
 	tableUnsafe   = 0
+	tableInlined  = 2
 	tableArgsLive = 3
+	dataInlined   = 3
 	dataArgs      = 5
 	dataArgsLive  = 6
 	dataNone      = 1<<32 - 1
@@ -64,24 +66,28 @@ func dropLines(data *image) error {
 		}
 		entries = append(entries, f)
 		data.mark(keep, tables, data.offset(f+funcStack))
+		hidden := isHidden(data.name(names, f))
 		count := int(data.offset(f + funcData))
 		for t := range count {
 			at := f + funcSize + 4*t
-			if t == tableUnsafe || t == tableArgsLive {
+			if t == tableUnsafe || t == tableArgsLive || t == tableInlined && hidden {
 				data.mark(drop, tables, data.offset(at))
 				clear(data.memory[at : at+4])
 			}
 			data.mark(keep, tables, data.offset(at))
 		}
-		for _, t := range []int{dataArgs, dataArgsLive} {
-			if t < int(data.memory[f+funcMore]) {
-				binary.LittleEndian.PutUint32(data.memory[f+funcSize+4*(count+t):], dataNone)
-			}
-		}
 		data.mark(drop, tables, data.offset(f+funcFile))
 		data.mark(drop, tables, data.offset(f+funcLine))
 		clear(data.memory[f+funcFile : f+funcLine+4])
 		clear(data.memory[f+funcUnit : f+funcBegins+4])
+	}
+	data.dropInlinedCalls(head, entries) // it needs all offsets of other data
+	for _, f := range entries {
+		for _, kind := range []int{dataArgs, dataArgsLive} {
+			if at, ok := data.otherData(f, kind); ok {
+				binary.LittleEndian.PutUint32(data.memory[at:], dataNone)
+			}
+		}
 	}
 	clear(data.memory[files:tables])
 	for name := range bytes.SplitSeq(data.memory[names:files], []byte{0}) {
@@ -100,9 +106,8 @@ func dropLines(data *image) error {
 // unsaid is the part of a function's name that no trace shows: which types a generic one is made for, and what the runtime's own
 // are called (runtime.showfuncinfo), but for the one by which a panic is recognized.
 func unsaid(name []byte) (from, to int) {
-	const own = "runtime."
-	if bytes.HasPrefix(name, []byte(own)) && len(name) > len(own) && (name[len(own)] < 'A' || name[len(own)] > 'Z') && string(name) != "runtime.gopanic" {
-		return len(own), len(name)
+	if isHidden(name) {
+		return len(runtimePrefix), len(name)
 	}
 	if generated := "type:.eq."; bytes.HasPrefix(name, []byte(generated)) {
 		return len(generated), len(name)
@@ -111,6 +116,14 @@ func unsaid(name []byte) (from, to int) {
 		return 0, 0
 	}
 	return from + 1, to
+}
+
+const runtimePrefix = "runtime."
+
+// isHidden reports whether a function is one of the runtime's own, which traces leave out.
+func isHidden(name []byte) bool {
+	own, ok := bytes.CutPrefix(name, []byte(runtimePrefix))
+	return ok && len(own) > 0 && (own[0] < 'A' || own[0] > 'Z') && string(own) != "gopanic"
 }
 
 // mark marks a table: pairs of numbers, up to the first that begins with 0, but for the first.
