@@ -258,3 +258,29 @@ func TestACodecKnowsTheFewestBytesOfItsType(t *testing.T) {
 		}
 	}
 }
+
+func TestCopiesShareAnAppendOnlySliceAndAppendApart(t *testing.T) {
+	type tagged struct {
+		Log []int `canon:"append-only"`
+	}
+	type plain struct{ Log []int }
+	table := mustTable(t)
+	v := &tagged{Log: append(make([]int, 0, 8), 1, 2)}
+	c := clone(t, table, v)
+	if &c.Log[0] != &v.Log[0] {
+		t.Error("the elements were copied")
+	}
+	v.Log, c.Log = append(v.Log, 3), append(c.Log, 4)
+	if v.Log[2] != 3 || c.Log[2] != 4 {
+		t.Errorf("appending gave %v and %v", v.Log, c.Log)
+	}
+	untagged := &plain{v.Log}
+	if got, want := table.AppendAny(nil, v), table.AppendAny(nil, untagged); string(got) != string(want) {
+		t.Errorf("the encoding is %x with the tag and %x without", got, want)
+	}
+	// The memory limit of released runs depends on footprints.
+	with, without := mustCodec[tagged](t, table), mustCodec[plain](t, table)
+	if got, want := with.Footprint(PointerOf(v)), without.Footprint(PointerOf(untagged)); got != want {
+		t.Errorf("the footprint is %d with the tag and %d without", got, want)
+	}
+}

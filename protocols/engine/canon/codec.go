@@ -15,10 +15,12 @@ const depthMax = 10_000
 // A Codec encodes, decodes and copies values of one type. It belongs to a Table and, like it, to one goroutine at a
 // time.
 type Codec struct {
-	table *Table
-	rt    reflect.Type
-	ops   []op
-	size  uintptr
+	table   *Table
+	rt      reflect.Type
+	pointer pointerType    // to rt
+	word    unsafe.Pointer // of rt in an interface; set only for a declared type
+	ops     []op
+	size    uintptr
 
 	least  int  // the fewest bytes that a value encodes to
 	flat   bool // a copy is an assignment: nothing that could be changed is shared by it

@@ -36,9 +36,11 @@ type op struct {
 	code     code
 	padded   bool // a slice whose elements may encode to nothing: a zero byte follows each
 	copies   bool // a custom type that is a Copier
+	shared   bool // a slice whose elements never change, so that a copy need not have its own
 	off      uintptr
 	n        int          // the length of an array
 	rt       reflect.Type // of the slice, pointer, map or custom value
+	pointer  pointerType  // to rt
 	appender Appender     // of the custom type: whose value it is does not matter
 	elem     *Codec
 	key      *Codec
@@ -59,7 +61,7 @@ func (m *compiler) codec(rt reflect.Type, path string) (*Codec, error) {
 	if c := m.made[rt]; c != nil {
 		return c, nil
 	}
-	c := &Codec{table: m.table, rt: rt, size: rt.Size(), least: unmeasured, direct: isDirect(rt)}
+	c := &Codec{table: m.table, rt: rt, pointer: pointerTypeOf(rt), size: rt.Size(), least: unmeasured, direct: isDirect(rt)}
 	m.made[rt] = c
 	return c, m.compile(c, rt, 0, path)
 }
@@ -89,7 +91,8 @@ func (m *compiler) compile(c *Codec, rt reflect.Type, off uintptr, path string) 
 			return say.Errorf("%s: the encoding of the embedded %s would replace that of %s; give the field a name",
 				path, field, nameOf(rt))
 		}
-		c.ops = append(c.ops, op{code: opCustom, off: off, rt: rt, appender: reflect.New(rt).Interface().(Appender), copies: reflect.PointerTo(rt).Implements(copierType)})
+		c.ops = append(c.ops, op{code: opCustom, off: off, rt: rt, pointer: pointerTypeOf(rt),
+			appender: reflect.New(rt).Interface().(Appender), copies: reflect.PointerTo(rt).Implements(copierType)})
 		return nil
 	}
 	if code, ok := scalar(rt); ok {
@@ -132,6 +135,9 @@ func isOpaque(rt reflect.Type) bool {
 	return false
 }
 
+// appendOnlyTag marks a field whose elements copies share: see the package comment.
+const appendOnlyTag = `canon:"append-only"`
+
 func (m *compiler) compileFields(c *Codec, rt reflect.Type, off uintptr, path string) error {
 	for i := range rt.NumField() {
 		f := rt.Field(i)
@@ -140,6 +146,9 @@ func (m *compiler) compileFields(c *Codec, rt reflect.Type, off uintptr, path st
 		}
 		if err := m.compile(c, f.Type, off+f.Offset, path+"."+f.Name); err != nil {
 			return err
+		}
+		if f.Tag == appendOnlyTag && f.Type.Kind() == reflect.Slice {
+			c.ops[len(c.ops)-1].shared = true
 		}
 	}
 	return nil
@@ -150,7 +159,7 @@ func (m *compiler) compileElem(c *Codec, o op, path string) error {
 	if err != nil {
 		return err
 	}
-	o.elem = elem
+	o.elem, o.pointer = elem, pointerTypeOf(o.rt)
 	c.ops = append(c.ops, o)
 	return nil
 }

@@ -7,7 +7,7 @@ import (
 
 func (c *Codec) copy(dst, src unsafe.Pointer, depth int) {
 	// By reflection, not as bytes: the collector must see pointers being written.
-	reflect.NewAt(c.rt, dst).Elem().Set(reflect.NewAt(c.rt, src).Elem())
+	c.pointer.at(dst).Set(c.pointer.at(src))
 	if !c.flat {
 		c.deepen(dst, src, depth)
 	}
@@ -38,7 +38,7 @@ func (c *Codec) deepen(dst, src unsafe.Pointer, depth int) {
 			o.copyMap(d, s, depth+1)
 		case opCustom:
 			if o.copies {
-				reflect.NewAt(o.rt, s).Interface().(Copier).CopyCanon(reflect.NewAt(o.rt, d).Interface())
+				o.pointer.box(s).(Copier).CopyCanon(o.pointer.box(d))
 			}
 		case opAny:
 			c.table.copyAny((*any)(d), (*any)(s), depth+1)
@@ -61,17 +61,14 @@ func copyBytes(dst *[]byte, src []byte) {
 	}
 }
 
-// copySlice gives an empty slice no room, for what is appended in the room of one copy would appear in another.
+// copySlice gives an empty or shared slice no room, for what is appended in the room of one copy would appear in another.
 func (o *op) copySlice(d, s unsafe.Pointer, depth int) {
-	src := reflect.NewAt(o.rt, s).Elem()
-	if src.Len() == 0 {
-		if !src.IsNil() {
-			reflect.NewAt(o.rt, d).Elem().Set(reflect.MakeSlice(o.rt, 0, 0))
-		}
+	from := *(*sliceHeader)(s)
+	if from.len == 0 || o.shared {
+		(*sliceHeader)(d).cap = from.len
 		return
 	}
-	from := *(*sliceHeader)(s)
 	to := o.makeSlice(d, from.len)
-	reflect.Copy(reflect.NewAt(o.rt, d).Elem(), src)
+	reflect.Copy(o.pointer.at(d), o.pointer.at(s))
 	o.elem.deepenRun(to, &from, depth)
 }

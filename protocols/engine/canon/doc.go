@@ -17,6 +17,10 @@
 // Unexported fields are data like any other. A field named _ and a field whose type embeds Const are no part of the
 // value: they are neither encoded nor decoded, and a copy shares them.
 //
+// A slice field with the tag `canon:"append-only"` promises that its elements, and all that they refer to, are never
+// changed: the field is only appended to, replaced, or shortened together with its capacity. A copy then shares the
+// elements, which keeps the checkpoints of a long log small. The encoding is the same as without the tag.
+//
 // # Encoding
 //
 // Equal values of one type have equal encodings, and different values different ones, where "equal" ignores what a

@@ -1,15 +1,13 @@
 package canon
 
-import (
-	"reflect"
-	"unsafe"
-)
+import "unsafe"
 
 // mapEntryOverhead is about what a Go map needs for an entry besides its key and element: control bytes and free slots.
 const mapEntryOverhead = 16
 
 // Footprint estimates how many bytes a deep copy of the value at p allocates. It depends on the value alone, not on capacities or the
-// platform. Strings and custom types count only with their headers, since copies share what they refer to.
+// platform. Strings and custom types count only with their headers, since copies share what they refer to. An append-only
+// slice counts in full, because a copy allocates it at its first append.
 func (c *Codec) Footprint(p unsafe.Pointer) int { return int(c.size) + c.referenced(p, 1, 0) }
 
 // referenced returns the size in bytes of the data referenced by n consecutive values at p.
@@ -55,7 +53,7 @@ func (o *op) referenced(t *Table, p unsafe.Pointer, depth int) int {
 }
 
 func (o *op) mapFootprint(p unsafe.Pointer, depth int) int {
-	m := reflect.NewAt(o.rt, p).Elem()
+	m := o.pointer.at(p)
 	bytes := m.Len() * (int(o.key.size+o.elem.size) + mapEntryOverhead)
 	if o.elem.flat {
 		return bytes

@@ -115,7 +115,7 @@ func (o *op) makeSlice(q unsafe.Pointer, n int) *sliceHeader {
 	s := (*sliceHeader)(q)
 	*s = sliceHeader{}
 	if n > 0 {
-		v := reflect.NewAt(o.rt, q).Elem()
+		v := o.pointer.at(q)
 		v.Grow(n)
 		v.SetLen(n)
 	}
@@ -134,7 +134,7 @@ func (o *op) loadPointer(in *input, q unsafe.Pointer, depth int) error {
 }
 
 func (o *op) loadCustom(in *input, q unsafe.Pointer) error {
-	l, ok := reflect.NewAt(o.rt, q).Interface().(Loader)
+	l, ok := o.pointer.box(q).(Loader)
 	if !ok {
 		return say.Errorf("%v encodes itself but has no LoadCanon", o.rt)
 	}

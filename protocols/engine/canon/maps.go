@@ -43,7 +43,7 @@ func (o *op) giveBack(e *entry) {
 func pointerTo(v reflect.Value) unsafe.Pointer { return v.Addr().UnsafePointer() }
 
 func (o *op) appendMap(b []byte, q unsafe.Pointer, depth int) []byte {
-	m := reflect.NewAt(o.rt, q).Elem()
+	m := o.pointer.at(q)
 	n := m.Len()
 	b = appendUint(b, uint64(n))
 	if n == 0 {
@@ -133,7 +133,7 @@ func (o *op) loadEntry(in *input, e *entry, depth int) ([]byte, error) {
 }
 
 func (o *op) copyMap(d, s unsafe.Pointer, depth int) {
-	src := reflect.NewAt(o.rt, s).Elem()
+	src := o.pointer.at(s)
 	if src.IsNil() {
 		return
 	}

@@ -31,6 +31,32 @@ func ifaceOf(v *any) *iface { return (*iface)(unsafe.Pointer(v)) }
 // wordOf identifies v's dynamic type: nil for none, and equal for equal types.
 func wordOf(v any) unsafe.Pointer { return ifaceOf(&v).word }
 
+// A pointerType is the type word of a pointer type. Its methods do what reflect.NewAt does, without looking the pointer
+// type up each time, which for most types means a search in a sync.Map.
+type pointerType struct{ word unsafe.Pointer }
+
+func pointerTypeOf(elem reflect.Type) pointerType {
+	return pointerType{wordOf(reflect.NewAt(elem, nil).Interface())}
+}
+
+// box returns p as a pointer of this type.
+func (t pointerType) box(p unsafe.Pointer) (v any) {
+	*ifaceOf(&v) = iface{t.word, p}
+	return v
+}
+
+// at returns the addressable value that p points to.
+func (t pointerType) at(p unsafe.Pointer) reflect.Value { return reflect.ValueOf(t.box(p)).Elem() }
+
+// boxed returns the value that v points to as an interface. It takes over v's memory, which nobody may change afterwards.
+func (c *Codec) boxed(v reflect.Value) (boxed any) {
+	if c.direct {
+		return v.Elem().Interface()
+	}
+	*ifaceOf(&boxed) = iface{c.word, v.UnsafePointer()}
+	return boxed
+}
+
 // isDirect reports whether an interface holds values of type rt in its data word. It asks the compiler by example,
 // because the rule has changed between releases of Go: the zero value of such a type is a nil word, while a pointer to
 // a value is never nil.

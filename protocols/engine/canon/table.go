@@ -44,7 +44,8 @@ func NewTable(samples ...any) (*Table, error) {
 		}
 		t.types = append(t.types, rt)
 		t.codecs = append(t.codecs, c)
-		words = append(words, wordOf(s))
+		c.word = wordOf(s)
+		words = append(words, c.word)
 	}
 	t.numbers = number(words)
 	return t, nil
@@ -126,7 +127,7 @@ func (t *Table) load(in *input, depth int) (any, error) {
 	if err != nil && depth == 0 { // the outermost only: hostile bytes could make a name for each level
 		err = say.Errorf("%s: %w", nameOf(c.rt), err)
 	}
-	return v.Elem().Interface(), err
+	return c.boxed(v), err
 }
 
 // copyAny replaces the value in dst, which is the same as in src, where that can be changed through what it refers to.
@@ -140,7 +141,7 @@ func (t *Table) copyAny(dst, src *any, depth int) {
 	}
 	v := reflect.New(c.rt)
 	c.copy(v.UnsafePointer(), c.valueAt(src), depth)
-	*dst = v.Elem().Interface()
+	*dst = c.boxed(v)
 }
 
 // AppendAny encodes v, of any plain type, declared or not, without a type's number. A pointer means the value that it
