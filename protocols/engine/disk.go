@@ -195,10 +195,11 @@ func (d *Disk) Apply(k EffectKind, key string, b []byte, n int) {
 
 // Clone copies the disk; what lies on it is shared, since it never changes.
 func (d *Disk) Clone() *Disk {
-	for i := range d.files {
-		d.files[i].log.clip()
+	files := slices.Clone(d.files)
+	for i := range files {
+		files[i].log.clip() // the room for more records stays with the original
 	}
-	return &Disk{files: slices.Clone(d.files), sorted: slices.Clone(d.sorted), table: d.table}
+	return &Disk{files: files, sorted: slices.Clone(d.sorted), table: d.table}
 }
 
 // AppendCanon appends the canonical encoding of all that lies on the disk.

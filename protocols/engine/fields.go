@@ -389,13 +389,16 @@ func bound(t reflect.Type, tag string) (int64, bool) {
 	if tag == "" {
 		return 0, false
 	}
-	v := reflect.New(t).Elem()
 	switch {
 	case t.Kind() == reflect.String || t.Kind() == reflect.Slice:
-		v = reflect.New(reflect.TypeFor[int]()).Elem()
+		if length, err := strconv.Atoi(tag); err == nil { // a system checks one for each command
+			return int64(length), true
+		}
+		t = reflect.TypeFor[int]()
 	case t == distType:
-		v = reflect.New(durationType).Elem()
+		t = durationType
 	}
+	v := reflect.New(t).Elem()
 	err := parseInto(v, tag)
 	return size(v), err == nil
 }

@@ -26,7 +26,8 @@ func (id NodeID) String() string {
 	if id == 0 {
 		return "world"
 	}
-	return string(id.AppendText(nil))
+	var room [16]byte
+	return string(id.AppendText(room[:0]))
 }
 
 // AppendText appends what String prints of an id other than zero.

@@ -47,11 +47,12 @@ func appendNote(b []byte, format string, args []any) []byte {
 
 func appendRenamed(b []byte, format string, args []any, rename func(NodeID) NodeID) []byte {
 	rounds := roundingKeepsApart(args)
-	for i := 0; i < len(format); i++ {
-		if format[i] != '%' || len(args) == 0 {
-			b = append(b, format[i])
+	written := 0 // bytes of format
+	for i := 0; i < len(format) && len(args) > 0; i++ {
+		if format[i] != '%' {
 			continue
 		}
+		b, written = append(b, format[written:i]...), i+1
 		if id, ok := args[0].(NodeID); ok && rename != nil {
 			b = rename(id).AppendText(b)
 		} else if d, ok := args[0].(Duration); ok && rounds {
@@ -61,7 +62,7 @@ func appendRenamed(b []byte, format string, args []any, rename func(NodeID) Node
 		}
 		args = args[1:]
 	}
-	return b
+	return append(b, format[written:]...)
 }
 
 // roundingKeepsApart reports whether the durations among args that differ still do when they are rounded. If not, a sentence that

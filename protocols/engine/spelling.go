@@ -26,7 +26,7 @@ func Fold(s string) string {
 
 // Match returns the index of the name that equals word, or else of the first that equals it after Fold; -1 if there is none.
 func Match(word string, names []string) int {
-	if i := slices.Index(names, word); i >= 0 {
+	if i := slices.Index(names, word); i >= 0 || len(names) == 0 {
 		return i
 	}
 	word = Fold(word)

@@ -91,7 +91,10 @@ func (v *View) Status(name string) { v.pic.Status = name }
 func (v *View) Epoch(n int64) { v.pic.Epoch, v.pic.Epochal = n, true }
 
 // Tally is a count that matters now, beside the status: v.Tally("% of % votes", 2, 5). % is as in Note.
-func (v *View) Tally(format string, args ...any) { v.pic.Tally = string(appendNote(nil, format, args)) }
+func (v *View) Tally(format string, args ...any) {
+	var room [64]byte // a tally is set after every step
+	v.pic.Tally = string(appendNote(room[:0], format, args))
+}
 
 // Locked says that the node holds something that others wait for.
 func (v *View) Locked() { v.pic.Locked = true }

@@ -96,18 +96,26 @@ func (w *World) show(slot int32) {
 // showStatus records a node's status, epoch and tally in the trace if they changed.
 func (w *World) showStatus(n *node) {
 	p := w.view.Glance(n.impl)
-	s := shown{status: -1, flags: n.shown.flags, epoch: p.Epoch, tally: p.Tally, spans: n.shown.spans, from: n.shown.from}
-	for i := range w.protocol.Statuses {
-		if w.protocol.Statuses[i].Name == p.Status {
-			s.status = int16(i)
-		}
+	s := &n.shown
+	status := s.status
+	if status < 0 || w.protocol.Statuses[status].Name != p.Status {
+		status = w.statusNumber(p.Status)
 	}
-	if s == n.shown {
+	if status == s.status && p.Epoch == s.epoch && p.Tally == s.tally {
 		return
 	}
+	s.status, s.epoch, s.tally = status, p.Epoch, p.Tally
 	if s.from = 0; w.durableState(n) != n.impl && !w.atOnce(p.Status) {
 		s.from = n.durable
 	}
-	n.shown = s
 	*w.trace.effect() = Effect{Kind: ShownStatus, Type: s.status, Lands: engine.Time(s.epoch), Off: w.trace.put([]byte(s.tally)), Len: uint32(len(s.tally))}
+}
+
+// statusNumber returns the index of the last declared status with a name, or -1.
+func (w *World) statusNumber(name string) int16 {
+	i := len(w.protocol.Statuses) - 1
+	for i >= 0 && w.protocol.Statuses[i].Name != name {
+		i--
+	}
+	return int16(i)
 }
