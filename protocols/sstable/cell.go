@@ -1,9 +1,6 @@
 package sstable
 
-import (
-	"cmp"
-	"slices"
-)
+import "strings"
 
 // A Cell is a value or a tombstone for one column of a row.
 type Cell struct {
@@ -15,7 +12,10 @@ type Cell struct {
 
 // byKey orders cells by row, then by column.
 func byKey(a, b Cell) int {
-	return cmp.Or(cmp.Compare(a.Row, b.Row), cmp.Compare(a.Column, b.Column))
+	if order := strings.Compare(a.Row, b.Row); order != 0 {
+		return order
+	}
+	return strings.Compare(a.Column, b.Column)
 }
 
 // newer reconciles two cells of the same column. On equal timestamps a tombstone wins, and then the greater value, so that all replicas
@@ -54,10 +54,33 @@ func Merge(a, b []Cell) []Cell {
 
 // between returns the sorted cells whose rows are in [from, to). An empty bound is open.
 func between(cells []Cell, from, to string) []Cell {
-	first, _ := slices.BinarySearchFunc(cells, Cell{Row: from}, byKey)
-	last := len(cells)
+	first, last := rowStart(cells, from), len(cells)
 	if to != "" {
-		last, _ = slices.BinarySearchFunc(cells, Cell{Row: to}, byKey)
+		last = rowStart(cells, to)
 	}
 	return cells[first:max(first, last)]
+}
+
+// rowOf returns the sorted cells of one row.
+func rowOf(cells []Cell, row string) []Cell {
+	cells = cells[rowStart(cells, row):]
+	n := 0
+	for n < len(cells) && cells[n].Row == row {
+		n++
+	}
+	return cells[:n]
+}
+
+// rowStart returns the number of sorted cells that come before a row. Every read searches each SSTable, and
+// slices.BinarySearchFunc would copy two cells for each comparison.
+func rowStart(cells []Cell, row string) int {
+	low, high := 0, len(cells)
+	for low < high {
+		if middle := (low + high) / 2; cells[middle].Row < row {
+			low = middle + 1
+		} else {
+			high = middle
+		}
+	}
+	return low
 }

@@ -114,3 +114,22 @@ func TestABloomFilterWithTenBitsPerKeyHasUnderOnePercentFalsePositives(t *testin
 		t.Errorf("the false positive rate is %.3f%%, want 0.82%%", percent)
 	}
 }
+
+func TestARowIsTheRangeUpToItsSuccessor(t *testing.T) {
+	rows := []string{"", "a", "a\x00", "ab", "b"}
+	rapid.Check(t, func(t *rapid.T) {
+		var s Store
+		for range rapid.IntRange(0, 12).Draw(t, "cells") {
+			s.Write(Cell{Row: rapid.SampledFrom(rows).Draw(t, "row"), Column: rapid.SampledFrom(rows).Draw(t, "column")})
+		}
+		for _, row := range rows {
+			want := slices.DeleteFunc(slices.Clone(s.Memtable), func(c Cell) bool { return c.Row != row })
+			if got := rowOf(s.Memtable, row); !slices.Equal(got, want) {
+				t.Fatalf("row %q is %v; expected %v", row, got, want)
+			}
+			if got := between(s.Memtable, row, row+"\x00"); !slices.Equal(got, want) {
+				t.Fatalf("the range of row %q is %v; expected %v", row, got, want)
+			}
+		}
+	})
+}

@@ -4,7 +4,7 @@ import "slices"
 
 // A Table is an immutable, sorted SSTable.
 type Table struct {
-	Cells  []Cell
+	Cells  []Cell `canon:"append-only"`
 	Filter Filter
 }
 
@@ -30,7 +30,7 @@ func (s *Store) Write(c Cell) {
 func (s *Store) Read(row, column string) (cells []Cell, places int) {
 	look := func(run []Cell) {
 		places++
-		run = between(run, row, row+"\x00")
+		run = rowOf(run, row)
 		if column != "" {
 			at, has := slices.BinarySearchFunc(run, Cell{Row: row, Column: column}, byKey)
 			if !has {
@@ -38,7 +38,9 @@ func (s *Store) Read(row, column string) (cells []Cell, places int) {
 			}
 			run = run[at : at+1]
 		}
-		cells = Merge(cells, run)
+		if len(run) > 0 {
+			cells = Merge(cells, run)
+		}
 	}
 	look(s.Memtable)
 	for i := range s.Tables {

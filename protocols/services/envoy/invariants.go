@@ -33,6 +33,7 @@ func invariants() []engine.Invariant {
 	}
 }
 
+//go:noinline // an inlined copy of the closure would allocate its iterator at every step
 func ofProxies(check func(p *proxy) error) func(g *engine.Global) error {
 	return func(g *engine.Global) error {
 		for id, p := range engine.Changed[*proxy](g) {

@@ -32,6 +32,7 @@ func invariants() []engine.Invariant {
 	}
 }
 
+//go:noinline // an inlined copy of the closure would allocate its iterator at every step
 func ofCircuits(check func(b *breaker) error) func(g *engine.Global) error {
 	return func(g *engine.Global) error {
 		for id, c := range engine.Changed[*caller](g) {

@@ -29,7 +29,7 @@ type consumer struct {
 	due             bool            // an automatic commit is due
 	stalls          engine.OpID     // the open Stall command, or 0
 	held            bool            // a record finished during the stall
-	done            []deed          // processed records; persisted
+	done            []deed          `canon:"append-only"` // processed records; persisted
 
 	dialed          bool // the current lookup has already tried to reach the coordinator
 	unanswered      int  // heartbeat intervals since the coordinator last responded

@@ -138,7 +138,7 @@ func (n *broker) fetched(from engine.NodeID, e Fetch, out *engine.Out) {
 			n.updateFollower(p.Partition, from, p.Offset, out)
 		}
 	}
-	n.delayedFetches = slices.DeleteFunc(slices.Clone(n.delayedFetches), func(p delayedFetch) bool { return p.From == from })
+	n.delayedFetches = slices.DeleteFunc(n.delayedFetches, func(p delayedFetch) bool { return p.From == from })
 	if ready {
 		out.CancelTimer(fetchWait{from})
 		out.Send(from, response)
@@ -296,7 +296,8 @@ func (n *broker) advanceHW(i int, out *engine.Out) {
 
 // completeFetches responds to the delayed fetches of partition i that have something to return.
 func (n *broker) completeFetches(i int, out *engine.Out) {
-	for _, p := range slices.Clone(n.delayedFetches) {
+	var room [8]delayedFetch
+	for _, p := range append(room[:0], n.delayedFetches...) { // a copy, because completeFetch deletes from the list
 		if !slices.ContainsFunc(p.Fetch.Partitions, func(f FetchPartition) bool { return f.Partition == i }) {
 			continue
 		}
@@ -313,7 +314,7 @@ func (n *broker) completeFetch(follower engine.NodeID, out *engine.Out) {
 		return
 	}
 	response, _ := n.read(follower, n.delayedFetches[k].Fetch)
-	n.delayedFetches = slices.Delete(slices.Clone(n.delayedFetches), k, k+1)
+	n.delayedFetches = slices.Delete(n.delayedFetches, k, k+1)
 	out.CancelTimer(fetchWait{follower})
 	out.Send(follower, response)
 }

@@ -1,7 +1,6 @@
 package kafka
 
 import (
-	"slices"
 	"strconv"
 
 	"quorumlab/protocols/engine"
@@ -21,7 +20,7 @@ type Record struct {
 // A replica is one broker's copy of a partition.
 type replica struct {
 	Partition          // the latest state from the controller
-	log       []Record // persisted
+	log       []Record `canon:"append-only"` // persisted
 	hw        int      // the high watermark: every in-sync replica has the records below it; persisted
 
 	leaderState      // set only on the leader
@@ -30,12 +29,13 @@ type replica struct {
 
 // end returns the largest epoch in the log that is at most epoch (0 if none), and the offset at which it ends.
 func (r *replica) end(epoch int) (of, end int) {
-	end, _ = slices.BinarySearchFunc(r.log, epoch, func(x Record, epoch int) int {
-		if x.LeaderEpoch > epoch {
-			return 1
+	for high := len(r.log); end < high; { // slices.BinarySearchFunc would copy a record for each comparison
+		if middle := (end + high) / 2; r.log[middle].LeaderEpoch > epoch {
+			high = middle
+		} else {
+			end = middle + 1
 		}
-		return -1
-	})
+	}
 	if end > 0 {
 		of = r.log[end-1].LeaderEpoch
 	}

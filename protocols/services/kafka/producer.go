@@ -16,7 +16,7 @@ type producer struct {
 	queues []partitionQueue
 	turn   int   // the partition for records without a key
 	sent   int   // Send commands received
-	acked  []ack // acknowledged records
+	acked  []ack `canon:"append-only"` // acknowledged records
 }
 
 // A partitionQueue is a producer's state for one partition.

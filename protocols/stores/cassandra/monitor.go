@@ -235,7 +235,11 @@ func (g *deleteMonitor) Observe(at engine.NodeID, fact any) error {
 }
 
 func (g *deleteMonitor) took(at engine.NodeID, f Took) {
-	key := append(slices.Clip(f.Cells), f.Row...)[0].Row
+	cells := f.Cells
+	if len(cells) == 0 {
+		cells = f.Row
+	}
+	key := cells[0].Row
 	holders := g.Rows[key]
 	i := slices.IndexFunc(holders, func(h holder) bool { return h.Node == at })
 	if i < 0 {

@@ -135,7 +135,7 @@ func (n *node) compact(some []int, now engine.Time, out *engine.Out) {
 			rest.Tables = append(rest.Tables, t)
 		}
 	}
-	var kept []sstable.Cell
+	kept := make([]sstable.Cell, 0, len(merged))
 	var row sstable.Cell // the most recent row tombstone
 	dropped := 0
 	for _, c := range merged {

@@ -8,17 +8,17 @@ import (
 
 // names formats a list of nodes: "n1, n2 and n3".
 func names(ids []engine.NodeID) string {
-	s := ""
+	s := make([]byte, 0, 32)
 	for i, id := range ids {
 		switch {
 		case i > 0 && i == len(ids)-1:
-			s += " and "
+			s = append(s, " and "...)
 		case i > 0:
-			s += ", "
+			s = append(s, ", "...)
 		}
-		s += id.String()
+		s = id.AppendText(s)
 	}
-	return s
+	return string(s)
 }
 
 // plural formats a count with a regular noun: "1 hint", "2 hints".

@@ -211,7 +211,7 @@ func (p *Process) run(seat *plan.Seat, in *engine.Input, out *engine.Out) {
 		*mark = several
 	}
 	in.Now = p.now
-	var taken []handoff
+	taken := make([]handoff, 0, 4)
 	guest := p.guests[seat.Index].(engine.Node)
 	effects, _ := out.Host(voice(seat, guest, in, out), guest, in)
 	for i := range effects {
@@ -238,7 +238,7 @@ func (p *Process) run(seat *plan.Seat, in *engine.Input, out *engine.Out) {
 		}
 		taken, e.Kind = append(taken, h), 0
 	}
-	if taken != nil {
+	if len(taken) > 0 {
 		out.Compact()
 	}
 	for i := range taken {

@@ -12,7 +12,7 @@ const diskConfirmed = "confirmed"
 
 // A ledger is what visitors remember, so that an audit can look for it.
 type ledger struct {
-	confirmed []confirmation
+	confirmed []confirmation `canon:"append-only"`
 	failed    []confirmation // not persisted
 	doubted   bool           // a statement of a visit has failed, so work for it may still be going on
 	Audit     AuditState
