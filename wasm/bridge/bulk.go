@@ -57,8 +57,15 @@ func (s *session) retract(k int) {
 
 type bulkSummarizer struct {
 	s      *session
-	bulk   []any                // by number in the type table, a sample of each bulk message, or nil
+	bulk   []*bulkKind          // by number in the type table; nil for a message that is not bulk
 	summed map[engine.Time]bool // cache for sums, by interval number
+}
+
+// A bulkKind describes one type of bulk message.
+type bulkKind struct {
+	name    string
+	chooses bool          // its intent depends on its content
+	intent  engine.Intent // otherwise
 }
 
 // A status is a node's status as last reported to the page.
@@ -71,10 +78,15 @@ type status struct {
 func newSummarizer(s *session) summarizer {
 	m, p := bulkSummarizer{s: s, summed: map[engine.Time]bool{}}, s.script.Cluster.Protocol
 	for _, x := range p.Messages {
-		if slices.ContainsFunc(p.Kinds, func(k engine.Kind) bool { return k.Bulk && k.Name == engine.KindOf(x) }) {
+		name := engine.KindOf(x)
+		if slices.ContainsFunc(p.Kinds, func(k engine.Kind) bool { return k.Bulk && k.Name == name }) {
 			n := s.rec.Head().Table().Index(x)
-			m.bulk = append(m.bulk, make([]any, max(0, n+1-len(m.bulk)))...)
-			m.bulk[n] = x
+			m.bulk = append(m.bulk, make([]*bulkKind, max(0, n+1-len(m.bulk)))...)
+			kind := &bulkKind{name: name}
+			if _, kind.chooses = x.(engine.Intender); !kind.chooses {
+				kind.intent = p.IntentOf(x)
+			}
+			m.bulk[n] = kind
 		}
 	}
 	if m.bulk == nil {
@@ -279,18 +291,16 @@ next:
 
 // intent returns a sent message's intent. It decodes the message only if the intent depends on its content.
 func (m *bulkSummarizer) intent(x *sim.Effect) engine.Intent {
-	p := m.s.script.Cluster.Protocol
-	body := m.bulk[x.Type]
-	if _, chooses := body.(engine.Intender); chooses {
-		body = m.s.value(x.Off, x.Len)
+	if kind := m.bulk[x.Type]; !kind.chooses {
+		return kind.intent
 	}
-	return p.IntentOf(body)
+	return m.s.script.Cluster.Protocol.IntentOf(m.s.value(x.Off, x.Len))
 }
 
 func (m *bulkSummarizer) totals(flows []flow, asked []opCounts) *schema.IntervalTotals {
 	ids, t := m.s.rec.Head().Global().IDs, &schema.IntervalTotals{Flows: make([]schema.Flow, len(flows))}
 	for i, f := range flows {
-		t.Flows[i] = schema.Flow{From: ids[f.from].String(), To: f.to.String(), Kind: engine.KindOf(m.bulk[f.kind]), Intent: f.intent,
+		t.Flows[i] = schema.Flow{From: ids[f.from].String(), To: f.to.String(), Kind: m.bulk[f.kind].name, Intent: f.intent,
 			Many: f.many, Lost: f.lost}
 	}
 	for _, a := range asked {
