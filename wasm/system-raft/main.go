@@ -3,6 +3,9 @@
 // Command system-raft is the module system with the etcd part, which a build tag leaves out of that one.
 package main
 
-import "quorumlab/wasm/composed"
+import (
+	"quorumlab/wasm/composed"
+	"quorumlab/wasm/internal/serve"
+)
 
-func main() { composed.Bridge().Serve() }
+func main() { serve.Requests(serve.Paced(composed.Bridge().Handle)) }

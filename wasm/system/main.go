@@ -3,6 +3,9 @@
 // Command system is the module that runs systems: scenarios that compose several engines.
 package main
 
-import "quorumlab/wasm/composed"
+import (
+	"quorumlab/wasm/composed"
+	"quorumlab/wasm/internal/serve"
+)
 
-func main() { composed.Bridge().Serve() }
+func main() { serve.Requests(serve.Paced(composed.Bridge().Handle)) }
