@@ -47,7 +47,7 @@ func Script(root string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	defines["__WASM_URLS__"], defines["__MODULE_OF__"] = string(urls), string(moduleOf)
+	defines["__WASM_URLS__"], defines["__MODULE_OF__"] = string(urls), strconv.Quote(string(moduleOf))
 	// The room's styles are those of the sources, so that a face can be worked on without a build.
 	sheet, err := bundled(api.BuildOptions{AbsWorkingDir: web, EntryPoints: []string{"styles/room.css"}, Bundle: true})
 	if err != nil {

@@ -104,7 +104,7 @@ func bundle(t *testing.T, script string) map[string][]byte {
 			Format:        api.FormatIIFE,
 			Target:        api.ES2022,
 			Loader:        loaders,
-			Define:        map[string]string{"import.meta.url": "location.href", "__WASM_URLS__": "{}", "__MODULE_OF__": "{}", "__CONFIGURABLE__": `""`}, // for figures
+			Define:        map[string]string{"import.meta.url": "location.href", "__WASM_URLS__": "{}", "__MODULE_OF__": `"{}"`, "__CONFIGURABLE__": `""`}, // for figures
 		})
 		for _, f := range outputs {
 			files[filepath.Base(f.Path)] = f.Contents

@@ -44,7 +44,7 @@ func startSite(t *testing.T) site {
 	must(err)
 	defines := map[string]string{
 		"import.meta.url": "location.href",
-		"__MODULE_OF__":   string(modules),
+		"__MODULE_OF__":   strconv.Quote(string(modules)),
 		"__BRIDGE__":      strconv.Itoa(bridge.Version),
 		// The page has no build of its own, so a client loads the room's engines from the server's /builds.
 		"__BUILD__":      `""`,

@@ -6,7 +6,7 @@ import { moduleOf } from "../src/engine/scenario-check";
 
 const own = ["system", "script", "broadcast"];
 const dataset: Record<string, string> = {};
-Object.assign(globalThis, { document: { documentElement: { dataset } }, __MODULE_OF__: { system: "system", broadcast: "members", raft: "raft" } });
+Object.assign(globalThis, { document: { documentElement: { dataset } }, __MODULE_OF__: JSON.stringify({ system: "system", broadcast: "members", raft: "raft" }) });
 
 const engine: Asks = {
   ask<T>(module: string, request: string): Promise<T> {

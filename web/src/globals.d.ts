@@ -29,8 +29,8 @@ declare const __WASM_URLS__: Readonly<Record<string, string>>;
 declare const __WASM_FILES__: string;
 /** The URL of the template for a run that is saved as one HTML file. */
 declare const __STANDALONE_URL__: string;
-/** The module of each protocol that is not in the first one. */
-declare const __MODULE_OF__: Readonly<Record<string, string>>;
+/** The module of each protocol that is not in the first one, as JSON. An object would be in a chunk that every page loads. */
+declare const __MODULE_OF__: string;
 /** The protocols whose configuration files config.wasm reads, separated by spaces. It is empty where there is no such module. */
 declare const __CONFIGURABLE__: string;
 /** The script that helps with popovers. */

@@ -32,7 +32,7 @@ function globals(size) {
     __WASM_URLS__: { [module]: `${module}.wasm` },
     __WASM_SIZES__: { [module]: size },
     __PART_SIZE__: Number.MAX_SAFE_INTEGER, // this server has no parts, so an interrupted download starts again
-    __MODULE_OF__: { raft: module },
+    __MODULE_OF__: JSON.stringify({ raft: module }),
     __BUILD__: "0".repeat(64),
     __CONFIGURABLE__: "",
     __WORKER_URL__: "/_standin/worker.js",

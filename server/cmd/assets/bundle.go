@@ -54,7 +54,7 @@ func bundle(web string, built, apart []output, id string) ([]output, error) {
 	if err != nil {
 		return nil, err
 	}
-	defines := map[string]string{"__MODULE_OF__": string(moduleOf), "__BUILD__": strconv.Quote(id), "__WASM_URLS__": string(moduleURLs), "__WASM_SIZES__": string(moduleSizes),
+	defines := map[string]string{"__MODULE_OF__": strconv.Quote(string(moduleOf)), "__BUILD__": strconv.Quote(id), "__WASM_URLS__": string(moduleURLs), "__WASM_SIZES__": string(moduleSizes),
 		"__CONFIGURABLE__": configurable(),
 		"__PART_SIZE__":    strconv.Itoa(manifest.PartSize), "__BRIDGE__": strconv.Itoa(bridge.Version),
 		"__FIND_URL__": strconv.Quote(apart[0].Path), "__FIND_SIZE__": strconv.Itoa(apart[0].Size),

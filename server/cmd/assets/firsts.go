@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/evanw/esbuild/pkg/api"
@@ -123,7 +124,7 @@ func nodeProgram(web, name string) ([]byte, error) {
 		Format:      api.FormatESModule,
 		Platform:    api.PlatformNode,
 		External:    []string{"canvas"},
-		Define:      map[string]string{"__WASM_URLS__": string(moduleURLs), "__MODULE_OF__": string(moduleOf), "__CONFIGURABLE__": configurable(), "__BUILD__": `""`, "__BRIDGE__": "0", "__WORKER_URL__": `""`, "self.origin": `"null"`},
+		Define:      map[string]string{"__WASM_URLS__": string(moduleURLs), "__MODULE_OF__": strconv.Quote(string(moduleOf)), "__CONFIGURABLE__": configurable(), "__BUILD__": `""`, "__BRIDGE__": "0", "__WORKER_URL__": `""`, "self.origin": `"null"`},
 	})
 	if err != nil {
 		return nil, err

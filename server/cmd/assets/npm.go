@@ -112,7 +112,7 @@ func packageScripts(web string, dist fs.FS, m *manifest.Manifest, library *proto
 		return nil, err
 	}
 	defines := map[string]string{
-		"__MODULE_OF__": string(moduleOf), "__BUILD__": strconv.Quote(m.Build), "__BRIDGE__": strconv.Itoa(bridge.Version),
+		"__MODULE_OF__": strconv.Quote(string(moduleOf)), "__BUILD__": strconv.Quote(m.Build), "__BRIDGE__": strconv.Itoa(bridge.Version),
 		"__CONFIGURABLE__": `""`,            // the package has no config.wasm
 		"__PLAY_URL__":     "location.href", // share links point to the embedding page
 	}

@@ -5,6 +5,7 @@ import type { Failure } from "../bridge/schema";
 import type { Ask, PoolRequests, RequestIn, ResponseIn } from "../bridge/ask";
 import type { Coming } from "./download";
 import { Hung, Refused } from "./failures";
+import { familyModuleOf } from "./families";
 import { scripted, systemModuleOf, systemRaft } from "./program";
 import { poolSize } from "./pool-size";
 import type { FromPooled, PoolKind, ToPooled } from "./pool-messages";
@@ -169,4 +170,4 @@ const systemPools = { system: new Pool("system"), [systemRaft]: new Pool(systemR
 export const systemPoolOf = (design: string): Pool => systemPools[systemModuleOf(design)];
 
 /** The pool whose module has the protocol. */
-export const poolOf = (protocol: string): Pool => (protocol === scripted ? scriptPool : __MODULE_OF__[protocol] === "raft" ? raftPool : pool);
+export const poolOf = (protocol: string): Pool => (protocol === scripted ? scriptPool : familyModuleOf(protocol) === "raft" ? raftPool : pool);

@@ -2,6 +2,7 @@
 
 import type { Asks, ModuleName } from "../bridge/ask";
 import { Refused } from "./failures";
+import { familyModuleOf } from "./families";
 import { cutProgram, isRecording, isStarter, own, recorded, scripted, systemModuleOf, systemRaft } from "./program";
 import * as Say from "../words/player";
 
@@ -25,8 +26,8 @@ export async function moduleOf(engine: Asks, text: string, first: ModuleName | u
   if (listed ? listed.includes(protocol) : first === own && (await declares(engine, own, protocol))) return own;
   if (protocol === scripted) return scripted;
   if (first && isStarter(first) && (await declares(engine, first, protocol))) return first;
-  // hasOwn, because the user might type a name such as "constructor".
-  if (Object.hasOwn(__MODULE_OF__, protocol)) return __MODULE_OF__[protocol] ?? "";
+  const family = familyModuleOf(protocol);
+  if (family !== undefined) return family;
   if (!first || first === core || isStarter(first)) return core;
   return (await declares(engine, first, protocol)) ? first : core;
 }

@@ -37,7 +37,8 @@ import { noLongerComes } from "../words/scripted-actions";
 import comparing from "../../styles/compare.css";
 import hands from "../../styles/hands.css";
 
-export { linking };
+// By name: for a namespace, the bundler would add a helper to a chunk that every page loads.
+export { buildDigits, encode } from "../share/moment-link";
 
 const styles = new LazyStyles(hands + comparing);
 

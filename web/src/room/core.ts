@@ -416,8 +416,8 @@ export class Core extends RoomClient implements Room, DriverHost, Rooms, SearchH
 
   /** A link to a moment that was compared: the command line runs it, and says whether it has the same hash there. */
   async #linkTo({ ev, x }: Compared, text: string): Promise<string> {
-    const { linking } = await import("../layouts/overlays"), time = this.mirror?.run.timeOf(ev) ?? 0;
-    const fragment = await linking.encode({ build: this.state.build.slice(0, linking.buildDigits), scenario: "", branch: main, event: ev, time, hash: x, text });
+    const { buildDigits, encode } = await import("../layouts/overlays"), time = this.mirror?.run.timeOf(ev) ?? 0;
+    const fragment = await encode({ build: this.state.build.slice(0, buildDigits), scenario: "", branch: main, event: ev, time, hash: x, text });
     return new URL(__PLAY_URL__ + fragment, location.href).href;
   }
 

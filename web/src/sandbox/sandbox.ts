@@ -67,9 +67,9 @@ export class Sandbox implements Part {
   constructor(private readonly host: SandboxHost, shown: readonly ("incidents" | "settings")[] = ["incidents", "settings"]) {
     const settings = section("settings", Words.settings, [this.#settingsNote, this.#paste], this.#reasons[1], this.#settingList, this.#otherSettings);
     const incidents = section("incidents", Words.incidents, [this.#runAll, this.#startOver], this.#reasons[0], this.#incidentList);
-    const sections = { incidents, settings };
+    const sections = { incidents, settings }, labels = { incidents: Words.incidents, settings: Words.settings };
     this.element.append(...shown.map((name) => sections[name]));
-    this.footer = [...shown.map((name) => this.#sheet.opener(sections[name], name, Words[name])), this.#sheet.element];
+    this.footer = [...shown.map((name) => this.#sheet.opener(sections[name], name, labels[name])), this.#sheet.element];
     this.#pasteWanted = host.options.whole && !abroad && new URLSearchParams(location.search).has("paste");
   }
 
