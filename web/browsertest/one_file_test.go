@@ -64,7 +64,7 @@ func TestOneFileOpensFromADiskAtTheSavedMomentAndIsLive(t *testing.T) {
 	t.Parallel()
 	const title = `</title></script><!-- <script> &lt; $& {{engine}} "é"`
 	p := figure(t, "/play/mutex/contention", desktop)
-	p.run(`await lab.figure.reopen(` + text("# Title: "+title+"\ncluster mutex\nrun 50ms\n") + `)`)
+	p.run(`await lab.figure.opener.reopen(` + text("# Title: "+title+"\ncluster mutex\nrun 50ms\n") + `)`)
 	p.until("the scenario runs", `lab.figure.shown().end >= 50000`)
 	p.run(`lab.figure.seek(20000)`)
 	p.until("the playhead has moved", `lab.figure.shown().t === 20000`)
@@ -93,7 +93,7 @@ func TestOneFileOpensFromADiskAtTheSavedMomentAndIsLive(t *testing.T) {
 	f.until("the wide layout is shown", `button('Run again')`)
 	f.must("it doesn't offer the model checker", `!button('Find a bad run')`)
 	f.must("its policy allows no requests", `document.querySelector('[http-equiv]').content.startsWith("default-src 'none'")`)
-	f.until("another protocol is refused with the reason", `(await lab.figure.reopen('cluster raft')).message.includes('only the engine of its own run')`)
+	f.until("another protocol is refused with the reason", `(await lab.figure.opener.reopen('cluster raft')).message.includes('only the engine of its own run')`)
 	f.run(`await lab.figure.against(); await lab.figure.against()`) // on the site, this fetches the list of scenarios
 	f.moved("Back rewinds", func() { f.click(`button('Step back')`) })
 	f.moved("Play moves on", func() { f.click(`button('Play')`) })
@@ -122,7 +122,7 @@ func TestOneFileHoldsAProgramASystemOrASandbox(t *testing.T) {
 	calm := desktop
 	calm.calm = true // a sandbox doesn't start playing
 	for _, c := range []struct{ name, path, prepare, shows string }{
-		{"program", "/play/mutex/contention", `const refused = await lab.figure.reopen(` + text(program) + `); if (refused) throw refused`, `lab.figure.module === 'script'`},
+		{"program", "/play/mutex/contention", `const refused = await lab.figure.opener.reopen(` + text(program) + `); if (refused) throw refused`, `lab.figure.opener.module === 'script'`},
 		{"system", "/play/system/checkout-acks-1?at=100ms", ``, `button('Whole system')`},
 		{"sandbox", "/play/kafka", ``, `button('Kill the leader') && !button('Crash') && document.querySelector('[aria-label="Expert tools"]')`},
 	} {

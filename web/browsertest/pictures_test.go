@@ -100,7 +100,7 @@ func TestDiagramsAreSavedAsStandalonePictures(t *testing.T) {
 	const program = "class Node:\n    def __init__(self):\n        self.status = '<b>&]]>'\n====\n# Title: </title> & \"co\" \x01\uffff\ncluster script nodes=7\nrun 1s\n"
 	p.run(`lab.toggleExpertTools()`)
 	p.until("the space-time diagram is closed", `!$('.st').clientWidth`)
-	p.run(`await lab.figure.reopen(` + text(program) + `)`)
+	p.run(`await lab.figure.opener.reopen(` + text(program) + `)`)
 	p.until("the program's status is drawn", `$('.cluster svg').textContent.includes('<b>')`)
 	texts = portableTexts(t, p.savePicture("Cluster picture as SVG"))
 	if !slices.Contains(texts["text"], "<b>&]]>") {

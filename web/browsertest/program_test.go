@@ -70,7 +70,7 @@ func TestARunawayProgramInALinkEndsWithAnErrorOnItsLine(t *testing.T) {
 	p.run(`const { postMessage } = Worker.prototype, every = setInterval;
 		Worker.prototype.postMessage = () => undefined;
 		window.setInterval = (f, ms) => every(f, ms === 1000 ? 1 : ms);
-		await lab.figure.rerun(lab.figure.player.session.text);
+		await lab.figure.opener.rerun(lab.figure.player.session.text);
 		Worker.prototype.postMessage = postMessage;
 		window.setInterval = every`)
 	p.until("the watchdog has ended the worker", `/the program took too long/.test($('.notice').innerText)`)

@@ -83,7 +83,7 @@ func TestALargeRecordingOpensOnTheSiteButFitsNoLinkOrRoom(t *testing.T) {
 	p.until("a room is refused", `/too large for a room.*Share the file/.test(document.querySelector('dialog[open]').innerText)`)
 	p.press(kb.Escape)
 
-	p.run(`await lab.figure.reopen(` + text(wrongEcho) + `)`)
+	p.run(`await lab.figure.opener.reopen(` + text(wrongEcho) + `)`)
 	const numbered = `$('.citations [aria-current]')?.textContent`
 	p.until("a checker's failure opens at its first citation", `lab.figure.shown().t === 1000 && `+numbered+` === '1'`)
 	p.must("the hint is shown, and the idle client is not", `$('.answer').innerText.includes('unchanged') && $$('.st .life').length === 2`)
@@ -92,14 +92,14 @@ func TestALargeRecordingOpensOnTheSiteButFitsNoLinkOrRoom(t *testing.T) {
 	p.click(`button('Show all 3 hosts')`)
 	p.until("every host has a line", `$$('.st .life').length === 3`)
 
-	p.run(`await lab.figure.reopen('cluster mutex')`)
+	p.run(`await lab.figure.opener.reopen('cluster mutex')`)
 	p.until("a scenario gets its stage and tools back", `button('Crash') && $('.scene > .cluster').checkVisibility() && !$('.event-list')`)
 }
 
 func TestARecordingOpensFromALinkAndInARoom(t *testing.T) {
 	t.Parallel()
 	host := figure(t, "/play/mutex?at=10ms", desktop)
-	host.run(`await lab.figure.reopen(` + text(doubleCharge) + `)`)
+	host.run(`await lab.figure.opener.reopen(` + text(doubleCharge) + `)`)
 	host.until("it replaces the sandbox", atRecordedFailure+` && `+offersNoActions)
 	other := figure(t, "/play/mutex/contention"+get[string](host, `lab.runAddress()`), phone)
 	other.until("the link opens at the failure", atRecordedFailure)

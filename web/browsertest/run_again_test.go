@@ -32,7 +32,7 @@ func TestALongWaitForTheOpeningMomentShowsProgress(t *testing.T) {
 	p.run(`const post = Worker.prototype.postMessage, open = new Promise(go => window.go = go);
 		Worker.prototype.postMessage = function (m, ...more) { /^extend \d+ 61000000/.test(new TextDecoder().decode(m.request)) ? open.then(() => post.call(this, m, ...more)) : post.call(this, m, ...more) };
 		window.toast = () => fig().getRootNode().querySelector('.simulating');
-		void lab.figure.open('cluster raft nodes=1\nrun 1s\n', '61s')`)
+		void lab.figure.opener.open('cluster raft nodes=1\nrun 1s\n', '61s')`)
 	p.until("the progress is shown", `toast()?.textContent === '1 s of 1 min 1 s. Simulating the run…' && toast().querySelector('progress').value > 0`)
 	p.run(`go()`)
 	p.until("it is gone once the run is open", `!toast() && lab.figure.player.t === 61000000`)

@@ -152,7 +152,7 @@ func TestAStarterGivesWayToTheModulesOfARoomsStoredBuild(t *testing.T) {
 		t.Fatal(err)
 	}
 	p.run(`const {engine} = lab.figure; engine.build = ` + text(files.Build()) + `; engine.restart('/builds/' + engine.build + '/worker.js')`)
-	p.run(`const refused = await lab.figure.reopen(lab.figure.options.text); if (refused) throw refused`)
+	p.run(`const refused = await lab.figure.opener.reopen(lab.figure.options.text); if (refused) throw refused`)
 	p.until("the page's scenario runs in the stored module", sessionModule+` === 'core'`)
 }
 
@@ -171,7 +171,7 @@ func TestAPageWithAStarterRunsOtherProtocols(t *testing.T) {
 		{`original`, "raft", "raft-starter", []string{"raft-starter", "core"}},
 		{`'cluster etcd\nrun 1s\n'`, "etcd", "raft", []string{"raft-starter", "core", "raft"}},
 	} {
-		p.run(`const refused = await lab.figure.reopen(` + c.text + `); if (refused) throw refused`)
+		p.run(`const refused = await lab.figure.opener.reopen(` + c.text + `); if (refused) throw refused`)
 		p.until(c.protocol+" runs", `lab.figure.shown().decl.name === `+text(c.protocol))
 		p.must(c.protocol+" runs in "+c.module, sessionModule+` === `+text(c.module))
 		modules.expect(t, "for "+c.protocol, c.fetched...)
@@ -191,7 +191,7 @@ func TestAComparisonOpensBeforeTheFullModuleAndThenOffersItsProtocols(t *testing
 	})
 	p := openAt(t, front+"/play/raft-small/figure-10", firstVisit(desktop))
 	p.alive()
-	p.run(`await lab.figure.reopen('cluster raft-small nodes=3\nrun 1s\n'); await lab.figure.against()`)
+	p.run(`await lab.figure.opener.reopen('cluster raft-small nodes=3\nrun 1s\n'); await lab.figure.against()`)
 	p.unsettled().until("both runs are shown", `$('.costs td')`)
 	release()
 	const offered = `$('.against option[value=multi-paxos]')`
@@ -222,7 +222,7 @@ func TestOneFileFromAStarterHoldsTheFullModule(t *testing.T) {
 	}
 	f.run(`await lab.figure.against()`)
 	f.until("it offers the other protocols", `$('.against option[value=threephase]')`)
-	f.must("it runs a protocol that the starter lacks", `!(await lab.figure.reopen('cluster paxos'))`)
+	f.must("it runs a protocol that the starter lacks", `!(await lab.figure.opener.reopen('cluster paxos'))`)
 }
 
 func TestEmbeddedFiguresUseAStarterOnlyIfItRunsThemAll(t *testing.T) {

@@ -15,7 +15,7 @@ func TestEveryBrowserOpensAndSearchesARecording(t *testing.T) {
 	inEachBrowser(t, func(p page) {
 		p.check(p.size(1366, 768))
 		p.figure("/play/mutex/contention")
-		p.run(`await lab.figure.reopen(` + strconv.Quote(string(recording)) + `)`)
+		p.run(`await lab.figure.opener.reopen(` + strconv.Quote(string(recording)) + `)`)
 		p.until("the failure's row is in view", `(r => r?.height > 0 && r.bottom <= $('.ql-transport').getBoundingClientRect().top + 1)(
 			$('.event-list .is-failure')?.getBoundingClientRect())`)
 		p.run(`const search = $('.event-filter input'); search.value = 'order 5'; search.dispatchEvent(new Event('input', {bubbles: true}))`)

@@ -17,10 +17,12 @@ const engine = { ask: (_: string, request: string): Promise<unknown> => Promise.
 const player = { follow: (_: number, t: number): void => void shown.push(t) };
 const figure = {
   engine, redraw: (): void => undefined, element: { classList: { contains: () => true, toggle: () => false }, getRootNode: () => undefined },
-  board: async (make: (changed: () => void, failed: (e: Error) => void) => unknown, join: () => Promise<number>): Promise<unknown> => {
-    make(() => undefined, (e) => { throw e; });
-    await join();
-    return player;
+  opener: {
+    board: async (make: (changed: () => void, failed: (e: Error) => void) => unknown, join: () => Promise<number>): Promise<unknown> => {
+      make(() => undefined, (e) => { throw e; });
+      await join();
+      return player;
+    },
   },
 };
 const room = {

@@ -1,6 +1,7 @@
 // Cutting links by drawing a line across them. With a mouse this works at any time. Touch normally scrolls the page, so it draws only after
 // the user picks the tool. A line that fully separates groups of nodes becomes one partition action; otherwise each link is cut separately.
 
+import type { Notice } from "../figure/notice";
 import type { Surface } from "../figure/surface";
 import { isCut, may } from "./toolbar-actions";
 import { placeOn } from "../dom/coordinates";
@@ -14,7 +15,7 @@ interface Point {
 
 interface Host extends Hands {
   shown(): View | undefined;
-  hint(text: string | undefined): void;
+  readonly notice: Notice;
 }
 
 /** Movement below this distance, in px, counts as a click. */
@@ -46,7 +47,7 @@ export class CutTool {
   start(): void {
     this.#active = true;
     this.surface.svg.classList.add("drawing");
-    this.host.hint(Words.drawing);
+    this.host.notice.show(Words.drawing, false);
     this.surface.svg.scrollIntoView({ block: "nearest" });
   }
 
@@ -55,7 +56,7 @@ export class CutTool {
     if (!this.#active) return;
     this.#active = false;
     this.surface.svg.classList.remove("drawing");
-    this.host.hint(undefined);
+    this.host.notice.hide();
   }
 
   #viewIfAllowed(): View | undefined {
@@ -109,7 +110,7 @@ export class CutTool {
 
   async #cut(view: View, links: readonly (readonly [string, string])[]): Promise<void> {
     if (!links.length) {
-      this.host.hint(undefined);
+      this.host.notice.hide();
       return;
     }
     for (const line of linesFor(links, this.surface.links(), view)) {

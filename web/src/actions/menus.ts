@@ -11,6 +11,7 @@ import { glyph, icon, labelOf, shapeOf, type IconName } from "../draw/index";
 import type { Ref } from "../view/scene";
 import { goalChoices } from "./goals";
 import { Menu, type Choice } from "./menu";
+import type { Notice } from "../figure/notice";
 import type { Surface } from "../figure/surface";
 import { CutTool } from "./cut-tool";
 import { hasFlag, isDown, nodeFrame, type Hands, type SheetName, type View, type Spot } from "../view/view";
@@ -27,8 +28,7 @@ export interface MenuHost extends Hands {
   held(): HTMLElement;
   /** The surface on which the user draws cuts. */
   readonly surface: Surface;
-  /** Shows a hint; undefined hides it. */
-  hint(text: string | undefined): void;
+  readonly notice: Notice;
 }
 
 export class Sheets {

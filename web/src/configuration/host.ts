@@ -2,7 +2,9 @@
 
 import type { Figure } from "../figure/figure";
 
-export type DialogHost = Pick<Figure, "element" | "engine" | "player" | "refuses" | "redraw" | "rehearse">;
+export type DialogHost = Pick<Figure, "element" | "engine" | "player" | "refuses" | "redraw"> & {
+  readonly opener: Pick<Figure["opener"], "rehearse">;
+};
 
 /** The ways to change a sandbox's run. They take turns with its own controls. */
 export interface Controls {

@@ -122,7 +122,7 @@ export class Conductor {
    */
   async open(text: string, at?: string): Promise<Refused | undefined> {
     this.#cancelPlayback();
-    if (at !== undefined) return this.figure.open(text, at);
+    if (at !== undefined) return this.figure.opener.open(text, at);
     this.#next = text;
     const ticket = ++this.#openCount;
     await this.#running;
@@ -133,7 +133,7 @@ export class Conductor {
 
   /** Runs another scenario up to the playhead. If the runs diverge before that, the next playback starts there, to show the difference. */
   async #rerun(text: string): Promise<Refused | undefined> {
-    const old = this.#player, refused = await this.figure.rerun(text), player = this.#player;
+    const old = this.#player, refused = await this.figure.opener.rerun(text), player = this.#player;
     if (!old || !player || player === old) return refused;
     const t = Math.min(old.start?.t ?? Infinity, divergence(old, player)), first = parseMoment(this.figure.options.at), start = first && first.t > t ? first : { t, place: undefined };
     if (start.t < player.t) player.start = start;
@@ -362,7 +362,7 @@ export class Conductor {
   /** Returns the paused player, after restoring the page's run, or the given scenario, if the user has changed it. */
   async #restored(wanted?: () => boolean, scenario?: string): Promise<Player | undefined> {
     this.#player?.pause();
-    if (this.#player && this.#original && !this.#attempt && this.text !== this.#original.text) await this.figure.rerun(scenario ?? this.#original.opened, wanted);
+    if (this.#player && this.#original && !this.#attempt && this.text !== this.#original.text) await this.figure.opener.rerun(scenario ?? this.#original.opened, wanted);
     return this.#player;
   }
 

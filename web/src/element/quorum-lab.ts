@@ -52,7 +52,7 @@ export class QuorumLab extends HTMLElement {
   /** Whether the comparison that the page asks for has been opened. */
   #compared = false;
   /** The figure's state when the element was removed from the page. */
-  #savedState: Figure["left"];
+  #savedState: Figure["current"]["left"];
   /** The name of a button that was clicked before the figure was live. */
   #pendingClick: string | undefined;
 
@@ -257,7 +257,7 @@ export class QuorumLab extends HTMLElement {
   }
 
   #close(): void {
-    this.#savedState = this.#figure?.left ?? this.#savedState;
+    this.#savedState = this.#figure?.current.left ?? this.#savedState;
     removeEventListener("hashchange", this.#onHashChange);
     this.#proximity?.disconnect();
     this.#figure?.close();

@@ -18,7 +18,7 @@ class Indicator {
   readonly #toast: ProgressToast;
 
   constructor(figure: Figure) {
-    this.#restart = h("button", { type: "button", class: "ql-b", click: () => void figure.anew() }, Words.startAgain);
+    this.#restart = h("button", { type: "button", class: "ql-b", click: () => void figure.opener.anew() }, Words.startAgain);
     this.#toast = new ProgressToast(figure.element, Words.loaded, this.#restart);
     this.#toast.element.classList.add("busy");
   }

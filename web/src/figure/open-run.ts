@@ -19,8 +19,8 @@ export type SessionFactory = (changed: () => void, failed: (why: Error) => void)
 /** A run that takes longer than this to open shows its progress, in ms. */
 const patienceMs = 700;
 
-/** What this module needs from the figure. */
-interface Host {
+/** What this module needs from the figure's opener. */
+export interface Loader {
   readonly engine: Asks;
   readonly options: FigureOptions;
   readonly element: HTMLElement;
@@ -31,7 +31,7 @@ interface Host {
   drawable(player: Player, frame: Frame): Promise<boolean>;
 }
 
-export async function openSession(host: Host, make: SessionFactory, open: (session: Session) => Promise<Player>): Promise<OpenedRun | undefined> {
+export async function openSession(host: Loader, make: SessionFactory, open: (session: Session) => Promise<Player>): Promise<OpenedRun | undefined> {
   const session: Session = make(() => host.changed(session), (why) => host.failed(why));
   try {
     const player = await open(session), frame = await session.frame(player.k);
@@ -44,7 +44,7 @@ export async function openSession(host: Host, make: SessionFactory, open: (sessi
   return undefined;
 }
 
-export function openScenario(host: Host, module: ModuleName, text: string, seek: (session: Session) => Promise<Player>): Promise<OpenedRun | undefined> {
+export function openScenario(host: Loader, module: ModuleName, text: string, seek: (session: Session) => Promise<Player>): Promise<OpenedRun | undefined> {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const opening: Promise<OpenedRun | undefined> = openSession(host, (changed, failed) => new Session(host.engine, module, changed, failed), async (session) => {
     const overrides = text === host.options.text ? host.options.overrides : "";
@@ -57,7 +57,7 @@ export function openScenario(host: Host, module: ModuleName, text: string, seek:
 }
 
 /** A player positioned at a moment such as "381ms". Without one, an embedded sandbox opens after its warm-up, and a recording at its failure. */
-export async function playerAt(host: Host, session: Session, at: string): Promise<Player> {
+export async function playerAt(host: Loader, session: Session, at: string): Promise<Player> {
   const { show, sandbox } = host.options, warmup = show && sandbox && session.decl.sandbox?.warmup;
   const moment = parseMoment(at || (warmup ? `${warmup}us` : "")), player = host.playerOf(session);
   if (moment) {

@@ -1,12 +1,13 @@
 // Replaces a figure's run with a variation of it. This module loads on demand.
 
-import type { Basis, Revision } from "./executor";
+import type { ShownRun } from "./current-run";
 import { quoted } from "../syntax/scenario-lines";
 import { restTime } from "../engine/rest";
 import { Refused } from "../engine/failures";
 import { Session } from "../engine/session";
 import { otherSettingsOf } from "../engine/settings";
 import type { Notice } from "./notice";
+import type { Revision } from "./executor";
 import type { OpenedRun } from "./open-run";
 import type { FigureOptions } from "./options";
 import type { Player } from "../playback/player";
@@ -17,11 +18,11 @@ import { Words } from "../words/story";
 interface Host {
   readonly options: FigureOptions;
   readonly notice: Notice;
-  /** The name of the built-in scenario that the run comes from; "" if the reader supplied it. */
-  readonly origin: string;
-  playerOf(session: Session): Player;
-  readonly basis: Basis | undefined;
-  revise(text: string, revision: Revision, seek: (session: Session) => Promise<Player>): Promise<OpenedRun | undefined>;
+  readonly current: Pick<ShownRun, "origin" | "executor">;
+  readonly opener: {
+    playerOf(session: Session): Player;
+    revise(text: string, revision: Revision, seek: (session: Session) => Promise<Player>): Promise<OpenedRun | undefined>;
+  };
   play(): void;
 }
 
@@ -35,13 +36,13 @@ const isFault = (session: Session, k: number): boolean => !/^(load|run|seed)\b/.
 export async function vary(host: Host, old: Player, settings: string): Promise<void> {
   const { session: before, t, playing } = old, end = old.teller?.story?.end;
   if (before.deadline !== undefined) throw new Refused({ line: 0, text: Words.cannotVary });
-  const { basis } = host, { text, dropped, who } = await before.ask(`vary ${before.id}`, settings);
+  const { basis } = host.current.executor, { text, dropped, who } = await before.ask(`vary ${before.id}`, settings);
   const was = await old.teller?.totals();
   const typed = host.options.sandbox && (await before.frame(old.k)).stage?.consoles !== undefined, finished = before.run.actions.every((k) => k <= old.k);
   let plays = playing;
-  const opened = await host.revise(text, { own: host.origin === "", basis, who, settings }, async (session) => {
+  const opened = await host.opener.revise(text, { own: host.current.origin === "", basis, who, settings }, async (session) => {
     await session.reachScriptEnd();
-    const { run } = session, player = host.playerOf(session), fault = run.actions.find((k) => isFault(session, k));
+    const { run } = session, player = host.opener.playerOf(session), fault = run.actions.find((k) => isFault(session, k));
     if (player.teller) player.teller.was = was;
     if (typed || (fault === undefined && end === undefined)) {
       // With the new settings, the last statement may take longer.
@@ -60,9 +61,9 @@ export async function vary(host: Host, old: Player, settings: string): Promise<v
 
 /** watch plays a run of the sandbox from its first fault, or else from the end of its warm-up. */
 export async function watch(host: Host, text: string): Promise<void> {
-  const opened = await host.revise(text, { own: host.origin === "", basis: host.basis }, async (session) => {
+  const opened = await host.opener.revise(text, { own: host.current.origin === "", basis: host.current.executor.basis }, async (session) => {
     await session.reachScriptEnd();
-    const player = host.playerOf(session), fault = session.run.actions.find((k) => isFault(session, k)), warmup = session.decl.sandbox?.warmup ?? 0;
+    const player = host.opener.playerOf(session), fault = session.run.actions.find((k) => isFault(session, k)), warmup = session.decl.sandbox?.warmup ?? 0;
     await session.reach(warmup);
     if (fault === undefined) player.seek(warmup);
     else player.show(fault);
@@ -73,9 +74,9 @@ export async function watch(host: Host, text: string): Promise<void> {
 
 /** startOver plays the page's scenario from its start. A sandbox keeps its settings, and skips its warm-up. */
 export async function startOver(host: Host, { session: before, k }: Player): Promise<void> {
-  const { sandbox } = host.options, { basis } = host, text = sandbox ? await withSettingsOf(before, k, host.options.text) : host.options.text;
-  const opened = await host.revise(text, { basis, afresh: true }, async (session) => {
-    const player = host.playerOf(session), start = (sandbox && session.decl.sandbox?.warmup) || 0;
+  const { sandbox } = host.options, { basis } = host.current.executor, text = sandbox ? await withSettingsOf(before, k, host.options.text) : host.options.text;
+  const opened = await host.opener.revise(text, { basis, afresh: true }, async (session) => {
+    const player = host.opener.playerOf(session), start = (sandbox && session.decl.sandbox?.warmup) || 0;
     await session.reach(start);
     if (start) player.seek(start);
     return player;

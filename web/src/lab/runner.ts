@@ -82,7 +82,7 @@ export class Runner {
     const figure = await this.figure;
     try {
       // The room's run is computed only as far as it is shown.
-      const outcome = await figure.rehearse(text, async (session) => {
+      const outcome = await figure.opener.rehearse(text, async (session) => {
         if (request === this.#requests) await (this.#opening = session).reachScriptEnd();
         return judge(session);
       });
@@ -98,7 +98,7 @@ export class Runner {
     const figure = await this.figure;
     if (superseded()) return undefined;
     const { shared, graded } = this, restarts = this.#engineFailed;
-    if (restarts && shared.inRoom) await figure.anew();
+    if (restarts && shared.inRoom) await figure.opener.anew();
     else if (restarts) figure.engine.restart();
     this.#engineFailed = false;
     let outcome: Outcome | undefined;
@@ -117,9 +117,9 @@ export class Runner {
       if (superseded()) throw new Abandoned();
       this.element.classList.toggle("searched", this.fromSearch);
       [this.#reach, this.#fresh] = [this.#fresh ? end : 0, false];
-      return this.#place(figure.playerOf(session));
+      return this.#place(figure.opener.playerOf(session));
     };
-    const open = (go: Seek): Promise<unknown> => (this.#fresh && !restarts ? figure.put(text, false, go) : figure.replace(text, go));
+    const open = (go: Seek): Promise<unknown> => (this.#fresh && !restarts ? figure.opener.put(text, false, go) : figure.opener.replace(text, go));
     try {
       await (graded ? shared.showPrivately(text, seek, open) : shared.put(text, seek, open));
     } catch (e) {

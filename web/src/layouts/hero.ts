@@ -16,7 +16,7 @@ import { hasFault, renewAtLimit } from "../sandbox/renewal";
 export interface HeroHost extends IncidentHost, Pick<Hands, "startOver"> {
   readonly element: HTMLElement;
   readonly options: FigureOptions;
-  open(text: string, at: string): Promise<unknown>;
+  readonly opener: { open(text: string, at: string): Promise<unknown> };
 }
 
 const cropped = new WeakMap<Stage, Stage>();
@@ -51,7 +51,7 @@ class Trigger implements Part {
     const { host } = this, { player } = host;
     if (this.#busy || !player) return;
     this.#busy = true;
-    await (this.#broken ? host.open(host.options.text, host.options.at).then(() => host.player?.play()) : startIncident(host, 0));
+    await (this.#broken ? host.opener.open(host.options.text, host.options.at).then(() => host.player?.play()) : startIncident(host, 0));
     this.#busy = false;
   }
 }

@@ -1,14 +1,13 @@
 // Menus, dialogs and tools that open on top of a figure. The first render needs none of them. They form a single chunk, because separate
 // chunks that each share code with the figure would split it into many small files.
 
-import type { Asks, ModuleName } from "../bridge/ask";
+import type { Asks } from "../bridge/ask";
 import type { Company } from "../figure/executor";
 import { LazyStyles } from "../dom/lazy-styles";
 import { Against } from "../compare/two-runs";
 import { Compare } from "../compare/two-branches";
 import type { Overlays } from "../figure/features";
 import { ScenarioEditor } from "../figure/scenario-editor";
-import type { Session } from "../engine/session";
 import type { Ref } from "../view/scene";
 import { Refused } from "../engine/failures";
 import { moment } from "../engine/time";
@@ -16,7 +15,8 @@ import type { FigureOptions } from "../figure/options";
 import { KeyMap } from "../actions/key-map";
 import type { KeyHands } from "../actions/keys";
 import * as linking from "../share/moment-link";
-import type { OpenedRun } from "../figure/open-run";
+import type { ShownRun } from "../figure/current-run";
+import type { Opener } from "../figure/opener";
 import type { Notice } from "../figure/notice";
 import { ScriptedActions } from "../figure/scripted-actions";
 import type { Player } from "../playback/player";
@@ -44,19 +44,12 @@ const styles = new LazyStyles(hands + comparing);
 
 /** What the overlays need from the figure. */
 interface Host extends MenuHost, KeyHands {
-  reopen(text: string): Promise<Refused | undefined>;
   readonly engine: Asks;
   readonly options: FigureOptions;
   readonly notice: Notice;
   readonly player: Player | undefined;
-  /** The WebAssembly module in use. */
-  readonly module: ModuleName | undefined;
-  /** The built-in scenario that the run started from; "" for a custom one. */
-  readonly origin: string;
-  /** Whether the page's URL can refer to the current run. */
-  readonly addressed: boolean;
-  /** Whether the run is the built-in scenario, unmodified. */
-  readonly untouched: boolean;
+  readonly current: Pick<ShownRun, "origin" | "addressed" | "untouched">;
+  readonly opener: Pick<Opener, "module" | "begin" | "put" | "reopen" | "playerOf">;
   /** The room that shares this run, if any. */
   readonly company: Company | undefined;
   readonly veil: { readonly client: string | undefined };
@@ -69,9 +62,6 @@ interface Host extends MenuHost, KeyHands {
   redraw(): void;
   trimmed(view: View): View;
   failed(why: Error): void;
-  playerOf(session: Session): Player;
-  begin(): Promise<void>;
-  put(text: string, own: boolean, seek: (session: Session) => Promise<Player>): Promise<OpenedRun | undefined>;
 }
 
 export class FigureOverlays implements Overlays {
@@ -115,7 +105,7 @@ export class FigureOverlays implements Overlays {
 
   /** During a room's challenge, or behind a curtain, a search would give away the answer. */
   get #maySearch(): boolean {
-    return !this.host.shown()?.decl.recording && this.host.veil.client === undefined && (this.host.addressed || Boolean(this.host.company));
+    return !this.host.shown()?.decl.recording && this.host.veil.client === undefined && (this.host.current.addressed || Boolean(this.host.company));
   }
 
   #updateTools(view: View): void {
@@ -179,7 +169,7 @@ export class FigureOverlays implements Overlays {
 
   edit(text: string, returnFocus: HTMLElement | undefined, problem?: Refused): void {
     const { host } = this;
-    this.#editor ??= this.#addOverlay(new ScenarioEditor({ check: (t) => check(host.engine, t, host.module), apply: (t) => host.reopen(t) }));
+    this.#editor ??= this.#addOverlay(new ScenarioEditor({ check: (t) => check(host.engine, t, host.opener.module), apply: (t) => host.opener.reopen(t) }));
     this.#editor.show(text, returnFocus, problem);
   }
 
@@ -221,8 +211,8 @@ export class FigureOverlays implements Overlays {
       named: options.against !== undefined && !options.whole,
       find: async (wanted) => {
         const found = await (await import("../engine/site-scenario")).scenario(wanted);
-        if (found?.starter && found.starter.module === host.module) return { text: found.text, module: found.starter.module };
-        return found && { text: found.text, module: found.module ?? (await moduleOf(host.engine, found.text, host.module)) };
+        if (found?.starter && found.starter.module === host.opener.module) return { text: found.text, module: found.starter.module };
+        return found && { text: found.text, module: found.module ?? (await moduleOf(host.engine, found.text, host.opener.module)) };
       },
       tell: (text) => host.notice.brief(text),
     })));
@@ -276,12 +266,12 @@ export class FigureOverlays implements Overlays {
   async visit(fragment: string): Promise<void> {
     const { host } = this, { notice } = host, link = await linking.read(fragment);
     if (typeof link === "string") {
-      await host.begin();
+      await host.opener.begin();
       notice.show(link, true);
       return;
     }
     try {
-      const opened = await host.put(link.text, link.scenario !== host.options.scenario, (session) => linking.arrive(session, link, () => host.playerOf(session)));
+      const opened = await host.opener.put(link.text, link.scenario !== host.options.scenario, (session) => linking.arrive(session, link, () => host.opener.playerOf(session)));
       const verdict = opened && linking.verdict(link, opened.player, opened.frame);
       if (verdict?.same) notice.brief(verdict.text, false);
       else if (verdict) notice.here(opened?.player.k, verdict.text, true, { label: Words.editTheScenario, go: () => host.scenario() });
@@ -290,7 +280,7 @@ export class FigureOverlays implements Overlays {
         host.failed(e as Error);
         return;
       }
-      await host.begin();
+      await host.opener.begin();
       const where = e.line ? Say.inLine(e.line) : "";
       notice.show(Say.unreadableLink(where, e.message), true, { label: Words.editItsText, go: () => this.edit(link.text, undefined, e) });
     }
@@ -301,7 +291,7 @@ export class FigureOverlays implements Overlays {
    * set, "?at=…" later. Otherwise it is a link fragment that encodes the whole run.
    */
   async address(player: Player, short = true): Promise<string> {
-    const { untouched, origin } = this.host, { session, k } = player;
+    const { untouched, origin } = this.host.current, { session, k } = player;
     if (untouched && k <= session.first) return "";
     // Only a full link can carry the current branch and a challenge's rules.
     if (!short || !untouched || session.branches.length > 1 || this.host.shown()?.frame.challenge) return linking.fragmentOf(player, origin);
@@ -310,7 +300,7 @@ export class FigureOverlays implements Overlays {
 
   /** Creates a link to the current moment and puts it in the address bar and on the clipboard, or shows it for manual copying. */
   async link(): Promise<void> {
-    const { host } = this, { player, notice, options, addressed } = host;
+    const { host } = this, { player, notice, options } = host, { addressed } = host.current;
     if (!player || options.view) return;
     player.pause();
     player.settle();

@@ -5,7 +5,6 @@ import { setAttr } from "../dom/dom";
 import type { QuorumLab } from "../element/quorum-lab";
 import { parseMoment } from "../engine/time";
 import type { Figure } from "../figure/figure";
-import { playerAt } from "../figure/open-run";
 import type { Player } from "../playback/player";
 
 /** What the reader has done to the run: nothing, a crash, or a crash and a restart. */
@@ -113,7 +112,7 @@ class Story {
   /** Opens the page's scenario again, without the reader's actions. */
   async #reopen(t: number): Promise<void> {
     const { figure } = this;
-    await figure.put(figure.options.text, false, (session) => playerAt(figure, session, `${t}us`));
+    await figure.opener.put(figure.options.text, false, (session) => figure.opener.playerAt(session, `${t}us`));
   }
 
   /** After a failure of its engine, the figure opens a run by itself. */

@@ -13,7 +13,7 @@ interface Lab extends HTMLElement {
   openHelp(): unknown;
   openRoom(): unknown;
   toggleExpertTools(): boolean;
-  readonly figure?: Shared & IncidentHost & { toggle(): void; readonly untouched: boolean };
+  readonly figure?: Shared & IncidentHost & { toggle(): void; readonly current: { readonly untouched: boolean } };
   runAddress(): Promise<string> | undefined;
 }
 
@@ -148,7 +148,7 @@ export function servePage(): void {
   document.addEventListener("ql-moment", (e) => {
     updateTitle((e as CustomEvent<Moment>).detail);
     // The comparison with real servers applies only to the page's own scenario.
-    document.getElementById("checked")?.toggleAttribute("data-changed", !document.querySelector<Lab>("quorum-lab")?.figure?.untouched);
+    document.getElementById("checked")?.toggleAttribute("data-changed", !document.querySelector<Lab>("quorum-lab")?.figure?.current.untouched);
     shown = true;
     pendingOpen?.();
     pendingOpen = undefined;

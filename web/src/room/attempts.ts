@@ -100,7 +100,7 @@ export class Attempts {
     const { room, figure } = this;
     let session: Attempt | undefined;
     try {
-      const player = await figure.board(
+      const player = await figure.opener.board(
         (changed, failed) => (session = new Attempt(figure.engine, room.module, () => {
           changed();
           this.#did();

@@ -116,7 +116,7 @@ export class Core extends RoomClient implements Room, DriverHost, Rooms, SearchH
 
   protected override fold(log: readonly Entry[]): Promise<Folded> {
     const { figure } = this.#display;
-    return super.fold(log, figure.player && figure.module);
+    return super.fold(log, figure.player && figure.opener.module);
   }
 
   protected override async showFolded({ state: was, module }: Omit<Folded, "outcomes">): Promise<void> {

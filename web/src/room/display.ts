@@ -125,7 +125,7 @@ export class Display {
       if (planned) mirror.planned = new PlannedRun(room, mirror, begun, hands, figure.notice);
       return mirror;
     };
-    const player = await figure.board(make, async () => (await mirror?.join(room.id, state.b, rootOf(state.branches, state.b), state.at)) ?? 0, hands, own, revised && !(revised.is === "revise" && (revised.do || revised.again)));
+    const player = await figure.opener.board(make, async () => (await mirror?.join(room.id, state.b, rootOf(state.branches, state.b), state.at)) ?? 0, hands, own, revised && !(revised.is === "revise" && (revised.do || revised.again)));
     if (!player || !mirror || leaves !== this.#leaves) return;
     [this.mirror, this.player, this.following] = [mirror, player, true];
     [this.#story, this.#reached, this.#refused] = [new RoomStory(mirror, figure), undefined, state.n];

@@ -52,7 +52,7 @@ export class RoomSearch implements Company {
 
   async aside(text: string, seek: (session: Session) => Promise<Player>): Promise<void> {
     const { figure } = this, hands = Object.assign(new Alone(figure), { refuses: Words.oneRun, company: this });
-    const why = await this.room.instead(() => figure.put(text, false, seek, hands).then((made) => void (this.#player = made?.player), (e: unknown) => (e as Error).message));
+    const why = await this.room.instead(() => figure.opener.put(text, false, seek, hands).then((made) => void (this.#player = made?.player), (e: unknown) => (e as Error).message));
     if (why) throw new Error(why);
   }
 

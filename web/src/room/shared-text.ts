@@ -96,7 +96,7 @@ export class SharedText {
         const player = await seek(session), now = this.#session?.opened;
         // The figure read its basis before this check, so the room refuses the text if it has changed since.
         if (now !== this.#base) throw new Withheld();
-        if (now === text && !this.lab.figure?.basis?.upto) {
+        if (now === text && !this.lab.figure?.current.executor.basis?.upto) {
           this.#agree(text, text);
           throw new Withheld();
         }
@@ -123,7 +123,7 @@ export class SharedText {
     }
     if (!figure?.company) await this.#rejoin();
     // aside reports an error without its line.
-    await figure?.rehearse(text, (session) => session.reachScriptEnd());
+    await figure?.opener.rehearse(text, (session) => session.reachScriptEnd());
     await figure?.company?.aside(text, seek);
     this.#aside = true;
   }
@@ -131,7 +131,7 @@ export class SharedText {
   /** Sends a text that differs only in its comments. Returns false if it needs a new run. */
   async #annotate(text: string): Promise<boolean> {
     const { figure } = this.lab, base = this.#base;
-    if (!this.editor.annotates || base === undefined || figure?.basis?.upto || codeOf(text) !== codeOf(base)) return false;
+    if (!this.editor.annotates || base === undefined || figure?.current.executor.basis?.upto || codeOf(text) !== codeOf(base)) return false;
     if (this.#session?.opened !== base) return true;
     this.#sending = true;
     const taken = text === base || (await figure?.annotate(text));

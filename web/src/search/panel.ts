@@ -3,6 +3,7 @@
 
 import type { SearchFinding } from "../bridge/schema";
 import type { Company, Place } from "../figure/executor";
+import type { Opener } from "../figure/opener";
 import { withSettings } from "../engine/override";
 import { moduleOf } from "../engine/scenario-check";
 import { LazyStyles } from "../dom/lazy-styles";
@@ -30,8 +31,7 @@ interface Host extends StepListHost, Pick<Hands, "show" | "why" | "link"> {
   readonly company: Company | undefined;
   held(): HTMLElement;
   tell(text: string): void;
-  playerOf(session: Session): Player;
-  put(text: string, own: boolean, seek: (session: Session) => Promise<Player>): Promise<unknown>;
+  readonly opener: Pick<Opener, "playerOf" | "put">;
 }
 
 /** A search's starting point and goal. */
@@ -303,8 +303,8 @@ export class SearchPanel {
 
   /** Loads a branch into the figure, at its start. */
   async #loadBranch(branch: Branch): Promise<void> {
-    const { host } = this, seek = (session: Session): Promise<Player> => branch.open(session, (s) => host.playerOf(s));
-    await (host.company ? host.company.aside(branch.text, seek) : host.put(branch.text, true, seek));
+    const { host } = this, seek = (session: Session): Promise<Player> => branch.open(session, (s) => host.opener.playerOf(s));
+    await (host.company ? host.company.aside(branch.text, seek) : host.opener.put(branch.text, true, seek));
   }
 
   /** Shows the found run and lists its steps. */

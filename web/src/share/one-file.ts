@@ -16,7 +16,7 @@ interface Lab extends Element {
     readonly player: { readonly session: Session } | undefined;
     readonly options: FigureOptions;
     readonly origin: string;
-    readonly addressed: boolean;
+    readonly current: { readonly addressed: boolean };
     readonly veil: { readonly client: string | undefined };
   };
 }
@@ -38,7 +38,7 @@ async function savedRun({ session, decl, k, t }: View): Promise<SavedRun> {
   if (figure?.veil.client !== undefined) throw new Error(Words.curtained);
   const { scripted: branch } = session, text = await session.script(), { hash } = await session.frame(k);
   const module = await fullModuleOf(session); // the file can't download it later, for a comparison or another protocol
-  const scenario = figure?.options.whole && figure.addressed ? figure.origin : "", title = scenarioTitle(text)?.trim();
+  const scenario = figure?.options.whole && figure.current.addressed ? figure.origin : "", title = scenarioTitle(text)?.trim();
   return {
     title: title ? Say.titled(title, decl.title) : decl.title,
     moment: { build: (session.engine.build ?? __BUILD__).slice(0, 16), scenario, branch, event: k, time: Math.floor(t), hash, text },

@@ -26,7 +26,7 @@ export class Survey {
 
   async #run(host: DialogHost, text: string): Promise<void> {
     try {
-      await host.rehearse(text, async (session) => {
+      await host.opener.rehearse(text, async (session) => {
         for (let events = minEvents; this.state === "running"; ) {
           const progress = await session.ask(`survey ${session.id} events=${events}`);
           if (this.state !== "running") return;

@@ -185,7 +185,7 @@ export class Runs implements Playback {
     this.#forget();
     const turn = ++this.#previews, wanted = (): boolean => turn === this.#previews && this.previewed.peek() !== undefined;
     void examine(this.figure.engine, text, wanted, (trial) => (this.trial.value = trial));
-    void this.#open(undefined, (seek) => this.#shared.showPrivately(text, seek, (go) => this.figure.put(text, true, go)));
+    void this.#open(undefined, (seek) => this.#shared.showPrivately(text, seek, (go) => this.figure.opener.put(text, true, go)));
   }
 
   endPreview(): void {
@@ -229,7 +229,7 @@ export class Runs implements Playback {
     // A room gets an edit at once, since waiting would invite conflicts.
     return this.#open(this.inRoom ? undefined : this.#workspace?.analysis.settled(), (seek) => {
       const text = design.text.peek();
-      return this.#shared.put(text, seek, (go) => figure.put(text, true, go));
+      return this.#shared.put(text, seek, (go) => figure.opener.put(text, true, go));
     });
   }
 
@@ -246,7 +246,7 @@ export class Runs implements Playback {
         await session.reach(Math.min(this.t.peek(), session.now + 500_000));
         check();
       }
-      const player = figure.playerOf(session);
+      const player = figure.opener.playerOf(session);
       player.seek(Math.min(this.t.peek(), session.now));
       return player;
     };
@@ -281,7 +281,7 @@ export class Runs implements Playback {
       if (label !== undefined) this.previewLength.value = view.session.wanted;
     });
     // Rooms of earlier releases let people act in the player.
-    this.#overlay.detour(label ?? (this.figure.basis?.upto ? Words.extraActions : undefined), label !== undefined);
+    this.#overlay.detour(label ?? (this.figure.current.executor.basis?.upto ? Words.extraActions : undefined), label !== undefined);
     this.#overlay.narrate(view);
     this.#state.update(view, this.design.description.peek()?.components ?? [], selected?.kind === "box" ? selected.name : "");
   }
