@@ -71,7 +71,7 @@ class Fake implements Room {
   me = 1;
   people: Person[];
   rules: readonly string[] = [];
-  clock: Clock = { playing: false, num: 1, den: 10, branch: 0, branches: 1 };
+  clock: Clock = { playing: false, num: 1, den: 10, branch: 0 };
   view: View | undefined;
   following = true;
   questions: Question[] = [];

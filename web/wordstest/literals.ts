@@ -26,7 +26,7 @@ const keyNames = /^(Arrow\w+|Escape|Enter|Home|End|Tab|Page\w+|Infinity)$/;
 const textKinds: ReadonlySet<SyntaxKind> = new Set([SyntaxKind.StringLiteral, SyntaxKind.NoSubstitutionTemplateLiteral, SyntaxKind.TemplateHead, SyntaxKind.TemplateMiddle, SyntaxKind.TemplateTail]);
 
 interface Called extends Node { expression: Node; arguments?: readonly Node[] }
-interface Named extends Node { name?: Node; text?: string; left?: Node; operatorToken?: Node; initializer?: Node }
+interface Named extends Node { name?: Node; text?: string; left?: Node; operatorToken?: Node }
 
 const textOf = (n: Node | undefined): string => (n as Named | undefined)?.text ?? "";
 const nameOf = (n: Node): string => textOf((n as Named).name) || textOf(n);

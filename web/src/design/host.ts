@@ -26,7 +26,4 @@ export interface DesignHost {
 
   /** Tells the page whether the current design has passed a grade, or with undefined that it has no grade. */
   setGrade(grade: "passed" | "failed" | undefined): void;
-
-  /** Ends a preview, if there is one. */
-  endPreview(): void;
 }

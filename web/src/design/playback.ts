@@ -60,7 +60,6 @@ export interface Playback {
   lookInside(part: string): void;
   /** The run of the current design, or the previewed one, recorded to its end. Undefined if a change comes first. */
   recorded(): Promise<Session | undefined>;
-  /** Shows another scenario, until endPreview or the next change of the design. */
+  /** Shows another scenario, until the reader returns to the design or changes it. */
   preview(text: string, label: string): void;
-  endPreview(): void;
 }

@@ -27,7 +27,6 @@ interface Curve {
 }
 
 interface Chart {
-  host: HTMLElement;
   width: Width;
   svg: SVGSVGElement;
   says: HTMLElement;
@@ -40,7 +39,7 @@ export function renderChart(host: HTMLElement, panel: Panel, before?: Panel): vo
   if (isDrawn(host, panel, before)) return;
   let chart = charts.get(host);
   if (!chart) {
-    const made: Chart = { host, width: new Width(host, () => draw(made)), svg: make("svg", "ql-fig"), says: tag("p", "ql-vh"), panel };
+    const made: Chart = { width: new Width(host, () => draw(made)), svg: make("svg", "ql-fig"), says: tag("p", "ql-vh"), panel };
     made.svg.setAttribute("aria-hidden", "true");
     charts.set(host, (chart = made));
   }

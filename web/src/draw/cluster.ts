@@ -29,7 +29,6 @@ const GLYPH = 9;
 interface Layout {
   plan: Plan;
   spots: Map<string, LabelSpot>;
-  sizes: LabelSizes;
 }
 
 export class ClusterView {
@@ -144,7 +143,7 @@ export class ClusterView {
     if (!this.layout || key !== this.layoutKey) {
       const made = planFor(scene, narrow, sizes);
       yield;
-      this.layout = { plan: made, sizes, spots: placeLabels(made, sizes, scene.width, narrow) };
+      this.layout = { plan: made, spots: placeLabels(made, sizes, scene.width, narrow) };
       this.layoutKey = key;
     }
     return this.layout;

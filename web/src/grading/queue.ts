@@ -38,7 +38,6 @@ export type Status =
 /** It counts submissions, not distinct texts. */
 export interface Progress {
   readonly graded: number;
-  readonly failed: number;
   readonly total: number;
   /** Something is waiting or being graded, and grading isn't canceled. */
   readonly running: boolean;
@@ -151,7 +150,7 @@ export class GradingQueue {
     const count = { waiting: 0, grading: 0, graded: 0, failed: 0 };
     for (const { status, copies } of this.#entries.values()) count[status.state] += copies.length;
     const { graded, failed } = count, left = count.waiting + count.grading;
-    return { graded, failed, total: graded + failed + left, running: left > 0 && !this.#canceled, canceled: this.#canceled };
+    return { graded, total: graded + failed + left, running: left > 0 && !this.#canceled, canceled: this.#canceled };
   }
 
   /** Stops all work until resume. Finished grades stay. */

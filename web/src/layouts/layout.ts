@@ -35,8 +35,6 @@ export interface LayoutOptions {
   readonly compare?: readonly string[] | undefined;
   /** Another scenario that the Compare button shows next to this one. */
   readonly against?: string | undefined;
-  /** The action verbs that the user may use; undefined allows all. */
-  readonly tools?: ReadonlySet<string> | undefined;
 }
 
 export function small({ hands, stage, consoles, narration, explanation, notice, spacetime, playing }: CommonParts, options: LayoutOptions, more: Element | null): Layout {

@@ -70,10 +70,6 @@ export class Options {
     return this.value === unknown ? say("unknown", { right }) : say("isNotSo", { letter, right });
   }
 
-  get legend(): HTMLElement | null {
-    return this.element.querySelector("legend");
-  }
-
   /** A letter for each, by which its answer names it. */
   letter(input: HTMLInputElement | undefined): string {
     return input ? (input.closest("label")?.dataset["letter"] ?? "") : "";

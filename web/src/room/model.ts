@@ -264,8 +264,6 @@ export interface Clock {
   readonly num: number;
   readonly den: number;
   readonly branch: number;
-  /** How many branches there are. */
-  readonly branches: number;
   /** The goal that the room runs for, or stands at. */
   readonly until?: { readonly goal: string; readonly again: boolean; readonly found: boolean };
 }

@@ -193,6 +193,6 @@ export function challengesOf(state: RoomState, tries: ReadonlyMap<number, readon
   }).filter((c) => rootOf(state.branches, c.branch) === root || survives(c));
 }
 
-export function clockOf({ running, num, den, b, branches, until }: RoomState): Clock {
-  return { playing: running, num, den, branch: b, branches: branches.length, ...(until ? { until: { goal: until.cond, again: until.again, found: until.found } } : {}) };
+export function clockOf({ running, num, den, b, until }: RoomState): Clock {
+  return { playing: running, num, den, branch: b, ...(until ? { until: { goal: until.cond, again: until.again, found: until.found } } : {}) };
 }

@@ -85,6 +85,5 @@ export async function startCanvas(element: QuorumLab, figure: Figure, graded: bo
       workspace.playback.preview(scenario, label);
     },
     setGrade: (grade) => void (sheets.grade.value = grade),
-    endPreview: () => runs.endPreview(),
   };
 }

@@ -188,10 +188,6 @@ export class Runs implements Playback {
     void this.#open(undefined, (seek) => this.#shared.showPrivately(text, seek, (go) => this.figure.opener.put(text, true, go)));
   }
 
-  endPreview(): void {
-    if (this.previewed.peek() !== undefined) void this.#run();
-  }
-
   #changed(received: boolean): void {
     const run = this.design.description.peek()?.run;
     if (this.design.problem.peek()) return;
