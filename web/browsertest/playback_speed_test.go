@@ -27,7 +27,8 @@ func takeTurns[T any](turns int, measure func(site string) T) (own, other []T) {
 // A playbackCost is what a playing page uses per second.
 type playbackCost struct{ busyPercent, paints float64 }
 
-// BenchmarkHomePlayback measures the untouched home page while it plays on a phone's screen.
+// BenchmarkHomePlayback measures the untouched home page while it plays on a phone's screen. Like [BenchmarkFourG], it needs the
+// site of a release build.
 func BenchmarkHomePlayback(b *testing.B) {
 	busy, paints := func(c playbackCost) float64 { return c.busyPercent }, func(c playbackCost) float64 { return c.paints }
 	for range b.N {

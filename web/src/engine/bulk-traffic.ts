@@ -155,7 +155,8 @@ export class IndividualEvents {
       this.#clear(run);
       return false;
     }
-    // The messages that are in flight at the window's start were sent before it.
+    // The messages that are in flight at the window's start were sent before it. The look back is limited, so a call or a
+    // waiting message that began even earlier may not be drawn.
     const earliest = Math.max(run.countAt(from - run.longestFlight), first - maxIndividualEvents);
     const needed = run.events.slice(earliest, nextAt(run, to));
     if (!needed.some(isPlaceholder)) return true;

@@ -27,6 +27,7 @@ export interface Table {
 /** Returns a number for each key, the same on every call. */
 export type Numbering = (keys: readonly string[]) => readonly number[];
 
+/** Names that differ only in case and spacing share a row. */
 const nameKey = (name: string): string => name.normalize("NFKC").toUpperCase().toLowerCase().replace(/\s/gu, "");
 
 function mergeNames(sources: readonly Source[]): Row[] {
