@@ -6,25 +6,21 @@ import (
 )
 
 const (
-	smallHeap  = 56 << 20 // bytes that a heap may grow to between collections, however little of it is live
-	percentMax = 300      // bounds the growth within one long request, during which the pace is not adjusted
+	headroom   = 30 << 20 // bytes that may be allocated between two collections, even if GOGC allows fewer
+	percentMax = 300      // keeps a tiny heap tiny, and bounds the growth within one request, during which the pace is fixed
 )
 
-// Paced returns handle with fewer collections while the heap is small. A low GOGC limits the peak of a large heap, but
-// makes a small one pay for dozens of collections that save little. Above smallHeap, GOGC applies unchanged.
+// Paced returns handle with a minimum of allocation between collections. A low GOGC limits the peak of a large heap, but makes
+// a smaller one pay for dozens of collections that each free little. GOGC applies unchanged where it allows more.
 func Paced(handle func(request []byte) []byte) func(request []byte) []byte {
-	least := debug.SetGCPercent(percentMax)
+	gogc := debug.SetGCPercent(percentMax)
 	percent := percentMax
 	var stats runtime.MemStats
 	return func(request []byte) []byte {
 		runtime.ReadMemStats(&stats)
-		live := stats.NextGC * 100 / uint64(100+percent)
-		percent = max(least, percentFor(live))
+		live := max(1, stats.NextGC*100/uint64(100+percent))
+		percent = max(gogc, min(percentMax, int(headroom*100/live)))
 		debug.SetGCPercent(percent)
 		return handle(request)
 	}
 }
-
-// percentFor returns the GOGC at which a heap with so many live bytes is next collected at smallHeap. It is negative for a
-// larger heap.
-func percentFor(live uint64) int { return min(percentMax, int(smallHeap*100/max(1, live))-100) }

@@ -17,8 +17,8 @@ func TestOnlyASmallHeapIsCollectedLessOftenThanGOGCSays(t *testing.T) {
 	})
 	for _, c := range []struct{ live, least, most int }{
 		{0, percentMax, percentMax},
-		{smallHeap / 2, 80, 100},
-		{smallHeap, gogc, gogc},
+		{headroom, 80, 100},
+		{4 * headroom, gogc, gogc},
 		{0, percentMax, percentMax},
 	} {
 		held := make([]byte, c.live)
