@@ -295,8 +295,7 @@ func (r *Recording) Seek(k EventID) (*World, error) {
 	if k == r.head.count {
 		return r.head, nil
 	}
-	c := r.cursor.world
-	if c == nil || c.count > k || k-c.count > r.every {
+	if !r.cursorLeadsTo(k) {
 		p, err := r.quietFrom(k)
 		if err != nil {
 			return nil, err
@@ -309,6 +308,15 @@ func (r *Recording) Seek(k EventID) (*World, error) {
 	}
 	r.cursor.world.lapses = r.head.lapses // a quiet copy checks nothing
 	return r.cursor.world, nil
+}
+
+// cursorLeadsTo reports whether going on from the moment last shown to event k is less work than starting from a checkpoint.
+func (r *Recording) cursorLeadsTo(k EventID) bool {
+	c := r.cursor.world
+	if c == nil || c.count > k {
+		return false
+	}
+	return k-c.count <= r.every || c.count >= r.latest(k).world.count
 }
 
 // past is the trace where it says why things happened.
