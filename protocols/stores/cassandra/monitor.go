@@ -67,7 +67,7 @@ func monitors() []engine.Monitor {
 					"A delayed retry or a fast clock can give an older write the newer timestamp."},
 			New: func() engine.Observer { return newQuorumMonitor(checkWrites) }},
 		{Name: "deleted stays deleted", Title: "A row that every replica has deleted never reappears", New: func() engine.Observer {
-			return &deleteMonitor{map[string][]holder{}, map[readID]deletion{}}
+			return &deleteMonitor{map[string]heldRow{}, map[readID]deletion{}}
 		}},
 		// It holds only if every replica is repaired within gc-grace, which no setting ensures.
 		{Name: "no zombies", Title: "Data deleted at QUORUM stays deleted after its tombstone expires",
@@ -121,7 +121,7 @@ type readID struct {
 // quorumMonitor checks that a quorum read returns what a quorum is known to store, from earlier reads or from acknowledged writes.
 type quorumMonitor struct {
 	Check   readCheck
-	Known   map[replicaSet][]sstable.Cell
+	Known   map[replicaSet]knownRow
 	Pending map[readID]expected
 	Purged  map[string]int64 // by row: the timestamp of the newest expired tombstone
 }
@@ -138,6 +138,11 @@ const (
 // A replicaSet identifies a row on a set of replicas.
 type replicaSet struct{ Key, Of string }
 
+// A knownRow is what a quorum is known to store of a row. It is replaced whole, so checkpoints share it.
+type knownRow struct {
+	Cells []sstable.Cell `canon:"append-only"`
+}
+
 // expected is what a read in progress must return.
 type expected struct {
 	Copies replicaSet
@@ -145,7 +150,7 @@ type expected struct {
 }
 
 func newQuorumMonitor(check readCheck) engine.Observer {
-	return &quorumMonitor{check, map[replicaSet][]sstable.Cell{}, map[readID]expected{}, map[string]int64{}}
+	return &quorumMonitor{check, map[replicaSet]knownRow{}, map[readID]expected{}, map[string]int64{}}
 }
 
 func (m *quorumMonitor) Observe(at engine.NodeID, fact any) error {
@@ -157,13 +162,13 @@ func (m *quorumMonitor) Observe(at engine.NodeID, fact any) error {
 	case Written:
 		if m.Check == checkWrites || m.Check == checkExpired && f.Cells[0].Deleted {
 			c := replicaSet{f.Cells[0].Row, names(f.Of)}
-			m.Known[c] = merge(m.Known[c], f.Cells)
+			m.Known[c] = knownRow{merge(m.Known[c].Cells, f.Cells)}
 		}
 	case Began:
 		delete(m.Pending, readID{at, f.N}) // left over from a previous incarnation
 		if f.Of != nil {
 			c := replicaSet{f.Key, names(f.Of)}
-			m.Pending[readID{at, f.N}] = expected{c, m.Known[c]}
+			m.Pending[readID{at, f.N}] = expected{c, m.Known[c].Cells}
 		}
 	case Ended:
 		r := readID{at, f.N}
@@ -176,7 +181,7 @@ func (m *quorumMonitor) Observe(at engine.NodeID, fact any) error {
 			}
 		}
 		if checked && m.Check == checkReads {
-			m.Known[o.Copies] = merge(m.Known[o.Copies], f.Row)
+			m.Known[o.Copies] = knownRow{merge(m.Known[o.Copies].Cells, f.Row)}
 		}
 	}
 	return nil
@@ -200,8 +205,13 @@ func lost(c sstable.Cell, row []sstable.Cell) bool {
 // deleteMonitor checks that no read returns data that every replica has deleted. It allows the case in which a replica purges the tombstone
 // and then receives the old data from a node that was down for too long.
 type deleteMonitor struct {
-	Rows    map[string][]holder
+	Rows    map[string]heldRow
 	Pending map[readID]deletion
+}
+
+// A heldRow lists the holders of a row. It is replaced whole, so checkpoints share it.
+type heldRow struct {
+	Holders []holder `canon:"append-only"`
 }
 
 // A holder is a replica that has stored a row. Deleted is 1 + the timestamp of its latest row tombstone, or 0 if there is none.
@@ -240,7 +250,8 @@ func (g *deleteMonitor) took(at engine.NodeID, f Took) {
 		cells = f.Row
 	}
 	key := cells[0].Row
-	holders := g.Rows[key]
+	before := g.Rows[key].Holders
+	holders := append(make([]holder, 0, len(before)+1), before...)
 	i := slices.IndexFunc(holders, func(h holder) bool { return h.Node == at })
 	if i < 0 {
 		i, holders = len(holders), append(holders, holder{Node: at})
@@ -254,7 +265,7 @@ func (g *deleteMonitor) took(at engine.NodeID, f Took) {
 			h.Deleted = 0
 		}
 	}
-	g.Rows[key] = holders
+	g.Rows[key] = heldRow{holders}
 	all := g.all(key)
 	for r, d := range g.Pending { // order: the entries are independent
 		if d.Key == key && d.Stamp > all {
@@ -265,11 +276,11 @@ func (g *deleteMonitor) took(at engine.NodeID, f Took) {
 
 // all returns the minimum Deleted over the row's holders: the latest delete that all of them have applied.
 func (g *deleteMonitor) all(key string) int64 {
-	all := int64(math.MaxInt64)
-	for _, h := range g.Rows[key] {
+	all, holders := int64(math.MaxInt64), g.Rows[key].Holders
+	for _, h := range holders {
 		all = min(all, h.Deleted)
 	}
-	if len(g.Rows[key]) == 0 {
+	if len(holders) == 0 {
 		return 0
 	}
 	return all
