@@ -66,7 +66,8 @@ func harmIn(summary string) []int {
 	return harm
 }
 
-// With -every, this computes the table of every edit.
+// This edits a recommended file for each system in the ways that its documentation warns of. Each edit must add a
+// warning or a bad row, and none may improve the summary. With -every, it computes the table of every edit.
 func TestFilesAreRankedAsTheirDocumentationRanksThem(t *testing.T) {
 	for _, r := range rankings {
 		t.Run(r.protocol, func(t *testing.T) {
