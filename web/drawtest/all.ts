@@ -13,6 +13,7 @@ import { aClickInTimeIsAnEventOrAMoment, handsMeetWhatTheyPointAt } from "./hand
 import { aLowRingOfKeysHasRoomForItsNodes, aPlaceIsWhereItSays, wordsOfARingOfKeysCoverNothing } from "./key-ring";
 import { aLongRunIsCulled, closeArrowsBecomeHistogramLanes, slidingTouchesNothing } from "./long";
 import { aChartKeepsItsNumbers, aLogThatWentOnIsAsOneDrawnAnew, nothingInAPanelIsCutOrCovered, whatAStepChangedIsWashed } from "./panels";
+import { aPenRedrawsOnlyWhatHasChanged } from "./pen";
 import { distancesAreAsLongAsTrips, regionsKeepOffEachOtherAndTheirWordsCoverNothing } from "./regions";
 import { aPressOnASignOfTheTimelineMeetsIt, wordsOfATimelineCoverNothing } from "./runs";
 import { aRunTellsItsSpans, aSpanIsDrawnAsItsNodeHeldIt, namesOfSpansCoverNothing } from "./spans";
@@ -27,7 +28,7 @@ const LOOKS = {
   nothingInAPanelIsCutOrCovered, whatAStepChangedIsWashed, aChartKeepsItsNumbers, aLogThatWentOnIsAsOneDrawnAnew,
   wordsOfAGraphCoverNothing, aGraphIsDescribed,
   aDiagramFitsAndCoversNothing, aDiagramIsDescribed, aPartitionIsALineBetweenItsSides, calloutsStandAtTheirPlaces, pressesOnADiagramMeetTheirTargets,
-  aCalloutTouchesItsDiscOrHasALine, aPhoneHasLikeCardsSideBySide, onlyAVisibleFlagRedrawsACard,
+  aCalloutTouchesItsDiscOrHasALine, aPhoneHasLikeCardsSideBySide, onlyAVisibleFlagRedrawsACard, aPenRedrawsOnlyWhatHasChanged,
   wordsOfATimelineCoverNothing, aPressOnASignOfTheTimelineMeetsIt,
 };
 

@@ -38,9 +38,10 @@ export function onlyAVisibleFlagRedrawsACard(root: HTMLElement): string[] {
   const scene = { ...votes(3), ...laptop };
   return drawn(root, scene, (svg, picture) => {
     const redraws = (flag: "unsynced" | "paused"): boolean => {
-      const card = svg.querySelector('[data-card="n2"] .sg-card');
+      const card = svg.querySelector('[data-card="n2"]'), observer = new MutationObserver(() => undefined);
+      if (card) observer.observe(card, { subtree: true, childList: true, attributes: true, characterData: true });
       picture.render({ ...scene, frame: { ...scene.frame, nodes: scene.frame.nodes.map((n) => ({ ...n, flags: [...(n.flags ?? []), flag] })) } });
-      return !card?.isConnected;
+      return !card?.isConnected || observer.takeRecords().length > 0;
     };
     return [redraws("unsynced") && "an unsynced write redrew the card", !redraws("paused") && "a pause did not redraw the card"];
   });

@@ -10,7 +10,7 @@ import { Pen, statusStyle, widthOf } from "../stage/pen";
 const maxNodes = 9, maxMessages = 4, radius = 14;
 
 /** Returns the thumbnail of a scene, at its width and height. Clients are left out unless the cluster is a single node. */
-export function circles({ width, height, decl, frame, flying }: Scene & { height: number }): SVGGElement {
+export function circles({ width, height, decl, frame, flying }: Scene & { height: number }): SVGElement {
   const members = frame.nodes.filter((n) => !n.outside), nodes = (members.length > 1 ? members : frame.nodes).slice(0, maxNodes), pen = new Pen();
   // Two nodes stand side by side. More begin at the top, and are centered vertically.
   const angles = nodes.map((_, i) => (i / nodes.length - (nodes.length === 2 ? 0.25 : 0)) * 2 * Math.PI), lowest = Math.max(...angles.map((a) => -Math.cos(a)));

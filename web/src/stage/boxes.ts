@@ -38,8 +38,8 @@ export function block(boxes: Map<string, Box>, stage: Stage, group: Group, cards
 /** Draws everything of a box but its discs. */
 export function draw(pen: Pen, { name, kind, note, mark, outlined }: Group & { outlined?: boolean }, box: Rect): void {
   const low = box.w >= rowWidth;
-  const g = pen.group("sg-card", box.x, box.y), room = low ? textWidth - padding : box.w - 2 * padding, style = mark ? `t-s t-b ${markStyle(mark)}` : "t-s t-dim";
-  g.root.setAttribute("data-box", name);
+  const g = pen.group("sg-card", box.x, box.y, { "data-box": name });
+  const room = low ? textWidth - padding : box.w - 2 * padding, style = mark ? `t-s t-b ${markStyle(mark)}` : "t-s t-dim";
   g.rect("sg-box", { x: 0.5, y: 0.5, w: box.w - 1, h: box.h - 1 }, 3);
   if (outlined) g.rect("sel", { x: 0, y: 0, w: box.w, h: box.h }, 3);
   const width = g.text("t-h t-b", padding, 20, name, room) + 7;

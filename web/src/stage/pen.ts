@@ -4,7 +4,7 @@ import type { Chip, Mark, Shape } from "../bridge/schema";
 import { epochClass } from "../draw/ink";
 import { textWidth } from "../draw/measure";
 import { shapePath } from "../draw/shapes";
-import { make, r1 } from "../draw/svg";
+import { make, r1, set, setText } from "../draw/svg";
 import type { Density } from "./compact";
 import { xy, type Point, type Rect } from "./geometry";
 
@@ -48,43 +48,74 @@ export type Anchor = "start" | "middle" | "end";
 /** A status mark: a shape, or a cross for a node that is down. */
 export type Sign = Shape | "down";
 
-/** Draws into one SVG group. */
-export class Pen {
-  constructor(readonly root: SVGGElement = make("g")) {}
+type Attributes = Readonly<Record<string, string | number | undefined>>;
 
-  /** A nested group with these classes, whose origin is at x, y. */
-  group(classes: string, x = 0, y = 0): Pen {
-    const g = make("g", classes, x || y ? { transform: `translate(${xy({ x, y })})` } : {});
-    this.root.append(g);
-    return new Pen(g);
+/** An element that a pen has drawn, and what it was last given. */
+interface Drawn {
+  readonly tag: keyof SVGElementTagNameMap;
+  readonly element: SVGElement;
+  attributes?: Attributes;
+  /** The pen of a group. */
+  pen?: Pen;
+}
+
+/** Draws into one SVG group. After a sweep it draws over its own elements, so the browser restyles only what has changed. */
+export class Pen {
+  /** In the order of root's children. The first #used belong to the current drawing, and the rest to the one before. */
+  readonly #drawn: Drawn[] = [];
+  #used = 0;
+
+  constructor(readonly root: SVGElement = make("g")) {}
+
+  /** Ends a drawing, and removes what is left of the one before. */
+  sweep(): void {
+    for (const { element } of this.#drawn.splice(this.#used)) element.remove();
+    for (const { pen } of this.#drawn) pen?.sweep();
+    this.#used = 0;
   }
 
-  path(classes: string, d: string): SVGPathElement {
-    const path = make("path", classes, { d });
-    this.root.append(path);
-    return path;
+  /** Reuses the next element if it has this tag, and otherwise inserts one. Numbers are rounded to tenths. */
+  #draw(tag: Drawn["tag"], classes: string, attributes: Attributes): Drawn {
+    let drawn = this.#drawn[this.#used];
+    if (drawn?.tag !== tag) {
+      drawn = { tag, element: this.root.insertBefore(make(tag), drawn?.element ?? null) };
+      this.#drawn.splice(this.#used, 0, drawn);
+    }
+    this.#used++;
+    set(drawn.element, "class", classes || undefined);
+    for (const name in { ...drawn.attributes, ...attributes }) set(drawn.element, name, attributes[name]);
+    drawn.attributes = attributes;
+    return drawn;
+  }
+
+  /** A nested group with these classes, whose origin is at x, y. */
+  group(classes: string, x = 0, y = 0, attributes?: Attributes): Pen {
+    const drawn = this.#draw("g", classes, { transform: x || y ? `translate(${xy({ x, y })})` : undefined, ...attributes });
+    return (drawn.pen ??= new Pen(drawn.element));
+  }
+
+  path(classes: string, d: string): void {
+    this.#draw("path", classes, { d });
   }
 
   rect(classes: string, { x, y, w, h }: Rect, rx = 0): void {
-    this.root.append(make("rect", classes, { x: r1(x), y: r1(y), width: r1(Math.max(0, w)), height: r1(Math.max(0, h)), ...(rx && { rx }) }));
+    this.#draw("rect", classes, { x, y, width: Math.max(0, w), height: Math.max(0, h), rx: rx || undefined });
   }
 
   circle(classes: string, { x, y }: Point, r: number): void {
-    this.root.append(make("circle", classes, { cx: r1(x), cy: r1(y), r: r1(r) }));
+    this.#draw("circle", classes, { cx: x, cy: y, r });
   }
 
   /** Writes text on the baseline y, shortened to fit room. style's first class may set the size. Returns the width. */
   text(style: string, x: number, y: number, text: string | undefined, room = Infinity, anchor: Anchor = "start"): number {
     const shown = shortened(text ?? "", style, room);
     if (!shown) return 0;
-    const e = make("text", style, { x: r1(x), y: r1(y), ...(anchor !== "start" && { "text-anchor": anchor }) });
-    e.textContent = shown;
-    this.root.append(e);
+    setText(this.#draw("text", style, { x, y, "text-anchor": anchor === "start" ? undefined : anchor }).element, shown);
     return widthOf(shown, style);
   }
 
   icon(name: string, x: number, y: number, path = icons[name], scale = 0.9): void {
-    this.path("sg-icon", path ?? "").setAttribute("transform", `translate(${xy({ x, y })}) scale(${scale})`);
+    this.#draw("path", "sg-icon", { d: path ?? "", transform: `translate(${xy({ x, y })}) scale(${scale})` });
   }
 
   /** A status mark around x, y. */

@@ -43,14 +43,15 @@ const noStreams: readonly Stream[] = [];
 
 /** A group that is redrawn only when its key changes. */
 class Cached {
-  readonly root = make("g");
+  readonly #pen = new Pen();
+  readonly root = this.#pen.root;
   #key = "";
 
   draw(key: string, paint: (pen: Pen) => void): void {
     if (key === this.#key) return;
     this.#key = key;
-    this.root.replaceChildren();
-    paint(new Pen(this.root));
+    paint(this.#pen);
+    this.#pen.sweep();
   }
 }
 
@@ -148,7 +149,6 @@ export class StageView {
   #drawFrames(stage: Stage, layout: Layout, flags: ReadonlyMap<string, readonly string[]>, detail: Detail): void {
     const rings = stage.groups?.some((g) => g.ring) && stage.cards.map((c) => [c.tokens, c.ink, c.status, c.note, c.shape, c.tally, flags.get(c.id)]);
     this.#frames.draw(JSON.stringify([this.#layoutKey, stage.groups, stage.legend, rings]), (pen) => {
-      this.#ringLabels.root.replaceChildren();
       this.#framesTaken = [...layout.titles];
       for (const [id, box] of layout.boxes) {
         const group = stage.groups?.find((g) => `@${g.name}` === id), title = layout.titles.find((t) => contains(box, t) && t.y < box.y + 8);
@@ -168,6 +168,7 @@ export class StageView {
       }
       const dots = [...layout.boxes.values()].some((box) => box.kind === "dot");
       if (this.#legend) drawLegend(pen.group("sg-legend", 0, this.#limited ? layout.height : layout.bottom), stage, layout.width, !this.#limited, dots);
+      this.#ringLabels.sweep();
     });
   }
 
@@ -215,12 +216,12 @@ export class StageView {
     });
     const labels = new Labels({ x: 0, y: 0, w: layout.width, h: layout.bottom }, [...solid, ...this.#framesTaken]);
     this.#streams = streamsByWire(streams, wiring);
-    this.#wires.root.replaceChildren();
-    this.#partition.root.replaceChildren();
     const lineY = (card: Card, name: string, width: number): number => lineOf(card, name, false, width)?.y ?? 0;
     const partition = layout.rows && diagram ? new diagram.Partition(stage, frame, layout, lineY) : detail === "full" ? fences(frame, layout, wiring.wires) : undefined;
     const rates = new Map([...this.#streams].filter(([, s]) => s.requests).map(([wire, s]) => [wire, Say.rate(s.requests)]));
     drawWires(this.#wires, partition?.soften(wiring.wires) ?? wiring.wires, detail === "full" ? labels : undefined, rates, partition && (() => partition.draw(this.#partition, labels)));
+    this.#wires.sweep();
+    this.#partition.sweep();
     this.#taken = labels.taken.filter((r) => r.w > 3 && r.h > 3);
   }
 

@@ -48,7 +48,6 @@ export class Traffic {
   draw(scene: Scene, wiring: Wiring, streams: ReadonlyMap<Wire, Stream>, labels: Labels | undefined, { rows, boxes }: Layout): void {
     const waiting = new Map<string, number>(), ways = new Set<Leg[]>(), named: [Flying, Leg, Point][] = [];
     let specks = "M0 0";
-    this.#names.root.replaceChildren();
     const tinted = rows && !!scene.decl.epoch, pills = rows && labels && diagram ? new diagram.Pills(this.#names, labels.bounds, labels.taken, tinted) : undefined;
     [this.spots, this.pills] = [new Map(), pills?.rects ?? new Map()];
     for (const flying of scene.flying) {
@@ -78,9 +77,14 @@ export class Traffic {
     this.#refusals.sweep();
     set(this.#ways, "d", [...ways].map((legs) => roundedPath(legs)).join("") || "M0 0");
     this.#drawStreams(streams, scene.still ? 0 : performance.now() * dotSpeed);
-    if (!labels) return;
+    if (labels) this.#drawNames(named.slice(0, rows ? 2 * maxNamed : maxNamed), waiting, labels, rows);
+    this.#names.sweep();
+  }
+
+  /** waiting: how many messages wait between each pair of nodes. */
+  #drawNames(named: readonly [Flying, Leg, Point][], waiting: ReadonlyMap<string, number>, labels: Labels, rows: Layout["rows"]): void {
     for (const at of this.spots.values()) labels.taken.push(around(at, at, 7));
-    for (const [flying, leg, at] of named.slice(0, rows ? 2 * maxNamed : maxNamed)) {
+    for (const [flying, leg, at] of named) {
       const queued = flying.state === "waiting" ? (waiting.get(`${flying.from} ${flying.to}`) ?? 0) : 0;
       const whole = Say.message(flying.kind, flying.arg, flying.state === "flying" ? "" : queued > 1 ? Say.waiting(queued) : (flying.note ?? flying.state));
       // What waits at a card may be too close to it, so its name can also stand a little further back.

@@ -19,8 +19,8 @@ function markPlace({ legs, link }: Wire, taken: readonly Rect[]): [Leg, Point] {
 }
 
 function drawMark(pen: Pen, wire: Wire, [leg, at]: [Leg, Point]): void {
-  const g = pen.group("sg-break"), half = wire.state === "cut" ? 3 : 11;
-  g.root.setAttribute("transform", `translate(${xy(at)}) rotate(${Math.round((Math.atan2(leg.uy, leg.ux) * 180) / Math.PI)})`);
+  const transform = `translate(${xy(at)}) rotate(${Math.round((Math.atan2(leg.uy, leg.ux) * 180) / Math.PI)})`;
+  const g = pen.group("sg-break", 0, 0, { transform }), half = wire.state === "cut" ? 3 : 11;
   g.rect("", { x: -half, y: -3, w: 2 * half, h: 6 });
   g.path("", wire.state === "cut" ? "M-3.5 -6V6M3.5 -6V6" : "M-11 0L8 -11");
   if (wire.state === "blocked") for (const x of [-half, half]) g.circle("", { x, y: 0 }, 2.8);
