@@ -23,6 +23,7 @@ interface Host extends RepairHost {
   readonly element: HTMLElement;
   /** Why this user can't change the run; undefined if they can. */
   readonly refuses: string | undefined;
+  redraw(): void;
 }
 
 /** The elements that the card stands next to. */
@@ -85,7 +86,10 @@ export class EndCard implements Part {
   }
 
   update(view: View): void {
-    const { element, places: { side, scene, viewport } } = this, { card } = (this.#view = view);
+    const { element, places: { side, scene, viewport } } = this, { card } = view, justEnded = card && this.#view?.playing;
+    this.#view = view;
+    // Every part draws in the frame in which playback stops. Together with the card, that would be a long task on a phone.
+    if (justEnded) return this.host.redraw();
     const oneColumn = !viewport && (view.narrow || this.host.element.classList.contains("mid")), replaces = this.sandbox && !oneColumn && !view.decl.recording;
     if (oneColumn === (element.parentElement === side)) {
       if (oneColumn) scene.after(element);
@@ -113,7 +117,8 @@ export class EndCard implements Part {
     this.shortcut.hidden = !main;
     // A room puts its panels at the head of the column.
     if (card && fresh && !oneColumn && view.session.shared && element.previousSibling) side.prepend(element);
-    if (card && fresh) side.scrollTop = 0;
+    // In one column the side column doesn't scroll, and setting its position would force a layout.
+    if (card && fresh && !oneColumn) side.scrollTop = 0;
     // The focus follows when the control that had it goes away.
     if (focused && !focused.getClientRects().length) (!card ? this.host.element : closed ? this.#reopen : this.#answer).focus({ preventScroll: true });
   }
