@@ -2,6 +2,7 @@
 
 import type { Decl, NodeFrame } from "../bridge/schema";
 import { fill, h } from "../dom/dom";
+import { Width } from "../dom/width";
 import { nameOf } from "../engine/names";
 import { glyph, icon, labelOf, shapeOf } from "../draw/index";
 import { inboxRows, inboxKey } from "./inbox";
@@ -30,6 +31,7 @@ export class Inspector implements Part {
   readonly #fields = h("dl", { class: "ql-dl" });
   readonly #actions = h("div", { class: "ql-seg doing", role: "group" });
   readonly #inbox = h("ul", { class: "inbox" });
+  readonly #width = new Width(this.element, () => undefined);
   #headKey = "";
   #actionsKey = "";
   #fieldsKey = "";
@@ -57,6 +59,8 @@ export class Inspector implements Part {
     const idle = view.chosen?.kind !== "node";
     this.element.classList.toggle("idle", idle);
     if (!node || (idle && !view.narrow)) return;
+    // A closed tab catches up in the first frame after it opens, or when playback stops.
+    if (view.playing && !this.#width.told) return;
     const before = view.playing ? undefined : view.before?.nodes.find((n) => n.id === node.id);
     this.#drawHead(view, node, before !== undefined);
     this.#drawFields(view, node, before);

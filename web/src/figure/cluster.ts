@@ -2,7 +2,7 @@
 // items as a list; the SVG is hidden from them.
 
 import type { NodeFrame } from "../bridge/schema";
-import { fill, h, newId, setAttr, setText } from "../dom/dom";
+import { h, newId, setAttr, setText } from "../dom/dom";
 import { placeInWindow, placeOn } from "../dom/coordinates";
 import type { Ref } from "../view/scene";
 import { Picture } from "../picture/picture";
@@ -224,12 +224,12 @@ export class Cluster implements Part {
 
   #updateList(view: View): void {
     const all = this.#allOptions(view);
-    const same = all.length === this.#listed.length && all.every((o, i) => sameRef(o.ref, this.#listed[i]?.ref));
+    const options = this.#options;
     this.#listed = all;
     setText(this.#asides, view.frame.stage?.cards.filter((c) => c.id.startsWith("@")).map((c) => staged()?.cardText(c)).join(". ") ?? "");
-    if (!same) fill(this.#options, ...all.map((_, i) => h("div", { role: "option", id: `${this.#uid}-${i}` })));
+    while (options.children[all.length]) options.lastChild?.remove();
     all.forEach((o, i) => {
-      const e = this.#options.children[i] as HTMLElement;
+      const e = options.children[i] ?? options.appendChild(h("div", { role: "option", id: `${this.#uid}-${i}` }));
       setText(e, o.text);
       setAttr(e, "aria-selected", String(sameRef(o.ref, view.chosen)));
     });

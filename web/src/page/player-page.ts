@@ -1,5 +1,6 @@
 // The page around the player: the header buttons that open its dialogs, and the summary of its run.
 
+import { setText } from "../dom/dom";
 import { cutProgram, scripted } from "../engine/program";
 import { servePrint } from "./print";
 import { startIfDormant, startNamedIncident, type IncidentHost } from "../actions/incident";
@@ -139,7 +140,7 @@ export function servePage(): void {
   if (place) {
     document.addEventListener("ql-moment", (e) => {
       const { detail } = e as CustomEvent<Moment>, text = facts(detail);
-      if (place.textContent !== text) place.textContent = text;
+      setText(place, text);
       // The notes are about the page's protocol, not about a user's program.
       const isProgram = detail.protocol === scripted && cutProgram(detail.text)[0] !== "";
       for (const note of document.querySelectorAll("[slot=note]")) note.toggleAttribute("hidden", isProgram);
@@ -160,6 +161,6 @@ function updateTitle({ protocol, recording, own }: Moment): void {
   document.querySelector("[data-opens=expert]")?.toggleAttribute("hidden", Boolean(recording));
   const [name, scenario] = document.querySelectorAll<HTMLElement>(".ql-heading > *");
   if (!own || !name || !scenario) return;
-  name.textContent = recording ? Words.recording : protocol;
-  scenario.textContent = recording?.test ?? Words.yourOwnScenario;
+  setText(name, recording ? Words.recording : protocol);
+  setText(scenario, recording?.test ?? Words.yourOwnScenario);
 }

@@ -63,8 +63,8 @@ export class Scoreboard implements Part {
     const before = ending?.was ? cellsOf(ending.was) : [], key = JSON.stringify([now, before]);
     if (key === this.#renderedKey) return;
     this.#renderedKey = key;
-    // A running time changes in most frames. It is written in place, because new elements restyle much of the figure.
-    const structure = before.length ? key : JSON.stringify(now.map((c) => (c.since === undefined ? c : { ...c, value: "" })));
+    // Values change in most frames. They are written in place, because new elements restyle much of the figure.
+    const structure = before.length ? key : JSON.stringify(now.map((c) => ({ ...c, value: !c.value })));
     if (structure !== this.#structureKey) this.#build(now, before);
     this.#structureKey = structure;
     for (const [i, { name, value = "–", note }] of now.entries()) {
