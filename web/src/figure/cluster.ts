@@ -21,6 +21,8 @@ import * as Say from "../words/player";
 
 /** The minimum time between updates of the screen reader's list during playback, in ms. */
 const listIntervalMs = 1000;
+/** How many of its options are written in one frame of playback. The browser lays out each one that changes. */
+const optionsPerFrame = 25;
 /** Outside the full player, a diagram that would be higher than this, in px, is scaled down. */
 const maxDiagramHeight = 480;
 /** How far a compact figure's icons may exceed its height, in px. */
@@ -45,6 +47,8 @@ export class Cluster implements Part {
   #flying: readonly Flying[] = [];
   #listed: Option[] = [];
   #listedAt = 0;
+  /** How many of #listed are up to date in the page. */
+  #written = 0;
   #ignoreClick = false;
   #tooManyIcons = false;
   /** Supplies the bulk traffic for a stage. */
@@ -149,6 +153,7 @@ export class Cluster implements Part {
       this.#listedAt = now;
       this.#updateList(view);
     }
+    this.#writeOptions(view, moving ? optionsPerFrame : Infinity);
     const at = this.#listed.findIndex((o) => sameRef(o.ref, view.focus));
     setAttr(this.#list, "aria-activedescendant", at < 0 ? undefined : `${this.#uid}-${at}`);
   }
@@ -223,16 +228,20 @@ export class Cluster implements Part {
   }
 
   #updateList(view: View): void {
-    const all = this.#allOptions(view);
-    const options = this.#options;
-    this.#listed = all;
+    this.#listed = this.#allOptions(view);
+    this.#written = 0;
     setText(this.#asides, view.frame.stage?.cards.filter((c) => c.id.startsWith("@")).map((c) => staged()?.cardText(c)).join(". ") ?? "");
-    while (options.children[all.length]) options.lastChild?.remove();
-    all.forEach((o, i) => {
+  }
+
+  #writeOptions(view: View, most: number): void {
+    const options = this.#options, listed = this.#listed;
+    while (options.children[listed.length]) options.lastChild?.remove();
+    for (const o of listed.slice(this.#written, this.#written + most)) {
+      const i = this.#written++;
       const e = options.children[i] ?? options.appendChild(h("div", { role: "option", id: `${this.#uid}-${i}` }));
       setText(e, o.text);
       setAttr(e, "aria-selected", String(sameRef(o.ref, view.chosen)));
-    });
+    }
   }
 }
 
