@@ -6,7 +6,7 @@ import { span } from "../engine/time";
 import type { Notice } from "../figure/notice";
 import type { Player } from "../playback/player";
 import { shows } from "../playback/cruise";
-import { rewoundTo, unknownIncident } from "../words/sandbox";
+import { rewoundTo, unknownIncident } from "../words/incident-notices";
 
 /** What starting an incident needs from the figure. */
 export interface IncidentHost {

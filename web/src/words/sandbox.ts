@@ -13,10 +13,6 @@ export enum Words {
   idlePause = "Paused to save power. Press Play to continue.",
 }
 
-export const unknownIncident = (name: string, valid: readonly string[]): string =>
-  `This sandbox has no incident named “${name}”. Its incidents are: ${valid.join(", ")}.`;
-export const rewoundTo = (time: string, reason = "It was too late for that"): string =>
-  `${reason}, so the run went back to ${time.replace(" ", "\u00a0")} and starts again from there.`;
 export const otherSettings = (n: number): string => (n === 1 ? "1 other setting changed" : `${n} other settings changed`);
 export const decrease = (setting: string): string => `Decrease ${setting}`;
 export const increase = (setting: string): string => `Increase ${setting}`;
