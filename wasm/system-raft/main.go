@@ -5,7 +5,8 @@ package main
 
 import (
 	"quorumlab/wasm/composed"
+	"quorumlab/wasm/internal/pace"
 	"quorumlab/wasm/internal/serve"
 )
 
-func main() { serve.Requests(serve.Paced(composed.Bridge().Handle)) }
+func main() { serve.Requests(pace.Handler(composed.Bridge().Handle)) }

@@ -54,7 +54,7 @@ async function start(name: ModuleName, preload?: MessagePort): Promise<Handle> {
   const module = await compile(__WASM_URLS__[name] ?? `${name}.wasm`, __WASM_SIZES__[name] ?? 0, preload);
   const go = new scope.Go();
   // An engine's heap is small and replay allocates in bursts, so collecting rarely is a fifth faster. A system's heap is large, and
-  // WebAssembly never returns memory, so its peak is what a phone must hold. See also serve.Paced in wasm/internal.
+  // WebAssembly never returns memory, so its peak is what a phone must hold. See also wasm/internal/pace.
   go.env = { GOGC: isSystem(name) ? "25" : "400" };
   const instance = await WebAssembly.instantiate(module, go.importObject);
   scope.quorumlab = undefined;

@@ -1,4 +1,6 @@
-package serve
+// Package pace sets how often the modules that run systems collect garbage. It is not part of package serve, because
+// runtime/debug would add 30 kB to the download of each small module.
+package pace
 
 import (
 	"runtime"
@@ -10,9 +12,9 @@ const (
 	percentMax = 300      // keeps a tiny heap tiny, and bounds the growth within one request, during which the pace is fixed
 )
 
-// Paced returns handle with a minimum of allocation between collections. A low GOGC limits the peak of a large heap, but makes
+// Handler returns handle with a minimum of allocation between collections. A low GOGC limits the peak of a large heap, but makes
 // a smaller one pay for dozens of collections that each free little. GOGC applies unchanged where it allows more.
-func Paced(handle func(request []byte) []byte) func(request []byte) []byte {
+func Handler(handle func(request []byte) []byte) func(request []byte) []byte {
 	gogc := debug.SetGCPercent(percentMax)
 	percent := percentMax
 	var stats runtime.MemStats

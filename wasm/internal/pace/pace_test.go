@@ -1,4 +1,4 @@
-package serve
+package pace
 
 import (
 	"runtime"
@@ -10,7 +10,7 @@ func TestOnlyASmallHeapIsCollectedLessOftenThanGOGCSays(t *testing.T) {
 	const gogc = 25
 	defer debug.SetGCPercent(debug.SetGCPercent(gogc))
 	var percent int // during the last request
-	handle := Paced(func(request []byte) []byte {
+	handle := Handler(func(request []byte) []byte {
 		percent = debug.SetGCPercent(gogc)
 		debug.SetGCPercent(percent)
 		return request
