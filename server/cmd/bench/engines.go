@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strings"
 )
 
@@ -72,17 +73,17 @@ func (t *goTests) seeds() ([]result, error) {
 
 // simtest measures real code under faults, with a process for each seed.
 func (t *goTests) simtest() ([]result, error) {
-	m, err := t.run(goRun{pkg: "protocols/simtest/examples/internal/suite", benchmarks: []string{"Raft", "ExactRaft", "HTTP", "ExactHTTP"}})
-	speed := func(name, benchmark string, goal float64) result {
+	suite := goRun{pkg: "protocols/simtest/examples/internal/suite", benchmarks: []string{"Raft", "ExactRaft", "HTTP", "ExactHTTP"}}
+	m, c, err := t.calibrated(func() (metrics, error) { return t.run(suite) })
+	speed := func(name, benchmark string) result {
 		return result{name: "`simtest`: " + name, value: m.get(benchmark + " sim-s/cpu-s"), unit: "simulated s/CPU s",
-			goal: goal, higherIsBetter: true}
+			higherIsBetter: true}
 	}
-	return []result{
-		speed("a store on hashicorp/raft", "Raft", 100),
-		speed("that store in exact mode", "ExactRaft", 5),
-		speed("an HTTP saga", "HTTP", 0),
-		speed("that saga in exact mode", "ExactHTTP", 0),
-	}, err
+	return slices.Concat(
+		c.restate(speed("a store on hashicorp/raft", "Raft"), 0.0043),
+		c.restate(speed("that store in exact mode", "ExactRaft"), 0.066),
+		[]result{speed("an HTTP saga", "HTTP"), speed("that saga in exact mode", "ExactHTTP")},
+	), err
 }
 
 // scalingBenchmarks has one benchmark for each engine, so that only an engine that seems to have regressed is run again.

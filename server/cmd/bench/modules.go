@@ -25,7 +25,7 @@ func (b *browser) headline(w workload) ([]result, error) {
 	for i, s := range samples {
 		if p := w.phases[i]; p.name != "" {
 			results = append(results, p.result(s.sample),
-				result{name: p.name + ": CPU time ÷ calibration", value: s.ratio(), gate: ratioGate})
+				result{name: p.name + ": CPU time ÷ calibration", value: s.ratio(), goal: p.ratio, gate: ratioGate})
 		}
 	}
 	return results, err

@@ -73,14 +73,14 @@ func homePlaybackResults(m metrics) []result {
 }
 
 func (t *goTests) longRuns() ([]result, error) {
-	m, err := t.inBrowser("LongRun", "RunModel", "LateJoiner")
-	return []result{
+	m, c, err := t.calibratedInBrowser("LongRun", "RunModel", "LateJoiner")
+	catchUp := result{name: "Catch up with a 1-hour room, with no delay", value: m.get("LateJoiner hasty-ms") / 1000, unit: "s"}
+	return append([]result{
 		longestTask("Play 10,000 events", m.get("LongRun play-task-ms")),
 		// These two are mostly painting, which a headless browser does in software.
 		{name: "Frame time while scrubbing through 10,000 events", value: m.get("LongRun scrub-frame-ms"), unit: "ms", goal: 50},
 		{name: "The same with all events visible", value: m.get("LongRun wide-frame-ms"), unit: "ms", goal: 80},
 		{name: "Query time per frame of that run", value: m.get("RunModel query-ms"), unit: "ms", goal: 16, mayBeZero: true},
 		{name: "Catch up with a 1-hour room, if typing a name took 2 s", value: m.get("LateJoiner step-ms") / 1000, unit: "s", goal: 1},
-		{name: "Catch up with a 1-hour room, with no delay", value: m.get("LateJoiner hasty-ms") / 1000, unit: "s", goal: 2.5},
-	}, err
+	}, c.restate(catchUp, 0.57)...), err
 }

@@ -23,8 +23,9 @@ type workload struct {
 type phase struct {
 	script string
 	name   string
-	unit   string // "s" or "ms" for each operation, or a rate such as "events/s"
-	goal   float64
+	unit   string  // "s" or "ms" for each operation, or a rate such as "events/s"
+	goal   float64 // in that unit
+	ratio  float64 // the goal for its CPU time ÷ the calibration's, where the machine's speed would decide the other
 	target float64 // the goal for its CPU time ÷ targetRelease's
 }
 
@@ -55,18 +56,18 @@ func headlineWorkloads() ([]workload, error) {
 	}
 	return []workload{
 		{"checkout", "system", "25", map[string]string{"scenario": string(checkout)}, []phase{
-			{"open", "1 min of the checkout at 100 requests/s", "s", 4, 0.55},
-			{"seek", "An average seek in that minute", "ms", 80, 0}}},
+			{script: "open", name: "1 min of the checkout at 100 requests/s", unit: "s", ratio: 80, target: 0.55},
+			{script: "seek", name: "An average seek in that minute", unit: "ms", ratio: 1.97}}},
 		{"seeds", modules.Find, "400", map[string]string{"challenge": loadedChallenge}, []phase{
-			{"seeds", "200 seeds of 10 s at 500 requests/s", "s", 11, 0.8}}},
+			{script: "seeds", name: "200 seeds of 10 s at 500 requests/s", unit: "s", ratio: 356, target: 0.8}}},
 		{"search", modules.Find, "400", nil, []phase{
-			{"search", "Exhaustive search of a two-phase commit transfer", "s", 2, 0.8}}},
+			{script: "search", name: "Exhaustive search of a two-phase commit transfer", unit: "s", goal: 2, target: 0.8}}},
 		{"replay", "raft", "400", map[string]string{"scenario": "cluster raft nodes=5 seed=1\nrun 60s\n"}, []phase{
 			{script: "open"},
-			{"replay", "Replay of 10,000 etcd/raft events", "ms", 60, 0.8}}},
+			{script: "replay", name: "Replay of 10,000 etcd/raft events", unit: "ms", goal: 60, target: 0.8}}},
 		{"python", modules.Script, "400", map[string]string{"scenario": string(raft)}, []phase{
 			{script: "open"},
-			{"events", "The Raft example in Python", "events/s", 5000, 0}}},
+			{script: "events", name: "The Raft example in Python", unit: "events/s", ratio: 0.0058}}},
 	}, nil
 }
 
