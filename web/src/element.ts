@@ -2,6 +2,8 @@
 
 import { tell } from "./page/old-browser";
 
+// Our own pages never load this script, so it marks the page for dom/site.ts.
+globalThis.quorumlabEmbedded = true;
 tell("quorum-lab");
 // Fetch the element and its imports in parallel.
 __ELEMENT_URLS__.forEach((url) => import(url));

@@ -37,6 +37,8 @@ declare const __CONFIGURABLE__: string;
 declare const __POPOVER_URL__: string;
 /** The element's script, and what it imports as it is loaded. */
 declare const __ELEMENT_URLS__: readonly string[];
+/** Set by element.ts, on a page that is not ours. */
+declare var quorumlabEmbedded: true | undefined;
 /** How long they are, in bytes. */
 declare const __WASM_SIZES__: Readonly<Record<string, number>>;
 /** How many bytes of a file the server gives in one part. */

@@ -47,6 +47,28 @@ func TestAnotherSiteEmbedsFigures(t *testing.T) {
 	p.until("the page for an iframe runs", `alive()`)
 }
 
+func TestABlogOnTheSameHostEmbedsFigures(t *testing.T) {
+	files := http.FileServer(http.Dir(exported))
+	site := serveWith(t, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		w.Header().Set("X-Frame-Options", "DENY") // the figure needs no iframe here
+		if r.URL.Path != "/post" {
+			files.ServeHTTP(w, r)
+			return
+		}
+		fmt.Fprint(w, `<!doctype html><body style="background: black; color: white"><script type="module" src="element.js"></script>
+			<quorum-lab scenario="twophase/all-yes"></quorum-lab>
+			<script>addEventListener('ql-moment', e => window.text = e.detail.text)</script>`)
+	})).site
+	const lab = `document.querySelector('quorum-lab')`
+	p := open(t, site+"/post")
+	p.until("the element runs", `alive()`)
+	p.until("it has its fonts", `[...document.fonts].some(f => f.family.includes('QL Sans') && f.status === 'loaded')`)
+	p.must("it has the page's theme", `getComputedStyle(`+lab+`).colorScheme === 'dark'`)
+	p.must("it links to the player", `[...`+lab+`.shadowRoot.querySelectorAll('a')].some(a => a.href.startsWith(`+quote(site+"/play/twophase/all-yes")+`))`)
+	p.run(lab + `.setAttribute('seed', '77')`)
+	p.until("a changed attribute loads the run again", `window.text?.includes('seed=77')`)
+}
+
 func TestAPageAtTheWrongPathGivesTheCommand(t *testing.T) {
 	host := httptest.NewServer(http.StripPrefix("/other", http.FileServer(http.Dir(exported))))
 	t.Cleanup(host.Close)

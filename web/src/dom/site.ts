@@ -2,4 +2,6 @@
 
 export const site = new URL(import.meta.url).origin;
 /** Whether the page has a different origin. That includes a sandboxed frame with an opaque origin, whatever its URL. */
-export const abroad = site !== self.origin;
+export const crossOrigin = site !== self.origin;
+/** Whether the page is not ours. It may still have our origin, as a blog does when the site is under a path of the same host. */
+export const abroad = crossOrigin || globalThis.quorumlabEmbedded === true;

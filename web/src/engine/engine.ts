@@ -3,7 +3,7 @@
 
 import type { Refusal } from "../bridge/schema";
 import type { EngineRequest, EngineResponse, ModuleName } from "../bridge/ask";
-import { abroad } from "../dom/site";
+import { crossOrigin } from "../dom/site";
 import { Words } from "../words/player";
 import type { Coming } from "./download";
 import { Barred, Dead, Refused, Unreachable } from "./failures";
@@ -45,7 +45,7 @@ export class Engine {
 
   /** Whether this browser can run engines at all. */
   static get possible(): boolean {
-    return abroad || (typeof WebAssembly === "object" && typeof Worker === "function");
+    return crossOrigin || (typeof WebAssembly === "object" && typeof Worker === "function");
   }
 
   /** A second worker, for requests that need no session. A worker answers in order, and a download there doesn't hold up any run. */
@@ -77,7 +77,7 @@ export class Engine {
   }
 
   #start(): WorkerHandle {
-    return (this.#worker ??= (abroad ? startWorkerInFrame : startWorker)((m) => this.#onMessage(m), (why) => this.#terminate(new Unreachable(why)), this.#workerUrl));
+    return (this.#worker ??= (crossOrigin ? startWorkerInFrame : startWorker)((m) => this.#onMessage(m), (why) => this.#terminate(new Unreachable(why)), this.#workerUrl));
   }
 
   /** Whether any request is pending. */

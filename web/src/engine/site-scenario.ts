@@ -1,6 +1,6 @@
 // Fetches built-in scenarios from the site by name.
 
-import { abroad, site } from "../dom/site";
+import { crossOrigin, site } from "../dom/site";
 import * as Say from "../words/guest";
 
 /** A scenario as the site serves it. */
@@ -16,7 +16,7 @@ export interface Start {
 /** Fetches a scenario; undefined if there is none with that name. */
 export async function scenario(name: string): Promise<Start | undefined> {
   if (!name) return undefined;
-  const text = abroad ? await (await import("./other-site")).read(name) : await fetchScenario(name);
+  const text = crossOrigin ? await (await import("./other-site")).read(name) : await fetchScenario(name);
   return text === undefined ? undefined : (JSON.parse(text) as Start);
 }
 

@@ -2,3 +2,5 @@
 
 export const site = location.origin;
 export const abroad = true;
+/** Selects the replacement for engine/other-site.ts. */
+export const crossOrigin = true;
