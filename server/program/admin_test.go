@@ -147,7 +147,7 @@ func TestAnAdministratorLearnsWhatIsDamagedAndWhatToRun(t *testing.T) {
 	access, err := admin.ReadAccess(a.data)
 	a.must(err)
 	_, metrics := a.body(http.Get("http://" + access.Address + "/metrics"))
-	for _, want := range []string{"losses 1", "repairs_total 1", "low 0", "free_bytes "} {
+	for _, want := range []string{"losses 1", "repairs_total 1", "low 0", "free_bytes ", `expiries_total{action="hid",kind="class"} 0`} {
 		if !strings.Contains(metrics, "\nquorumlab_storage_"+want) {
 			t.Errorf("the metrics lack %q", want)
 		}

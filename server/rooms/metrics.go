@@ -1,6 +1,11 @@
 package rooms
 
-import "github.com/prometheus/client_golang/prometheus"
+import (
+	"github.com/prometheus/client_golang/prometheus"
+
+	"quorumlab/server/internal/admin"
+	"quorumlab/server/internal/retention"
+)
 
 // metrics are what operators scrape of the rooms.
 type metrics struct {
@@ -29,13 +34,24 @@ func newMetrics(h *Rooms) metrics {
 		ended: prometheus.NewCounterVec(prometheus.CounterOpts{
 			Name: "quorumlab_room_closings_total", Help: "Connections closed by the server, by close code.",
 		}, []string{"code"}),
-		swept: prometheus.NewCounterVec(prometheus.CounterOpts{
-			Name: "quorumlab_storage_expiries_total", Help: "Rooms and assignments that the sweep hid, restored or purged.",
-		}, []string{"kind", "action"}),
+		swept: newExpiryCounter(),
 		losses: prometheus.NewGauge(prometheus.GaugeOpts{
 			Name: "quorumlab_storage_losses", Help: "Lost submissions and damaged rooms, as of the last check.",
 		}),
 	}
+}
+
+// newExpiryCounter starts every series at zero. Otherwise one appears with its first increment, and an alert on its rate misses that.
+func newExpiryCounter() *prometheus.CounterVec {
+	counter := prometheus.NewCounterVec(prometheus.CounterOpts{
+		Name: "quorumlab_storage_expiries_total", Help: "Classes, rooms and assignments that the sweep hid, restored or purged.",
+	}, []string{"kind", "action"})
+	for _, kind := range []string{admin.Class, admin.Room, admin.Assignment} {
+		for _, step := range []retention.Step{retention.Hide, retention.Unhide, retention.Purge} {
+			counter.WithLabelValues(kind, string(step))
+		}
+	}
+	return counter
 }
 
 // Metrics are the collectors of the rooms, for a registry.
