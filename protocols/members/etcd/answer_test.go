@@ -34,6 +34,12 @@ func TestRandomIncidents(t *testing.T) {
 	})
 }
 
+func TestAFailoverBeginsAtTheFirstOfSeveralOutages(t *testing.T) {
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Settings: "election-timeout=1s", Incidents: "Power outage + Power outage", Verdict: engine.Good, Title: "became the leader"},
+	}, discoverytest.Check)
+}
+
 func TestAnswersAboutDisks(t *testing.T) {
 	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
 		{Incidents: "Lose a disk", Verdict: engine.Good, Title: "became the leader"},

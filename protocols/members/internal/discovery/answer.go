@@ -154,13 +154,30 @@ func (s *survey) findFailover() {
 		return
 	}
 	old := elections.Last(nil)
-	s.lostLeader = actions.From(old).Last(func(m engine.Moment) bool {
+	s.lostLeader = s.duringTerm(actions, old).Last(func(m engine.Moment) bool {
 		before := actions.Before(m)
 		return old.Happened() && amongServers(m) && s.reachesMajority(before, old.Node) && !s.reachesMajority(actions[:len(before)+1], old.Node)
 	})
 	if !s.lostLeader.Happened() {
 		s.lostLeader = actions.From(old).Last(amongServers)
 	}
+}
+
+// duringTerm returns the actions from a leader's election until it crashed or stepped down, with the crash. After that, it makes no
+// difference whether that server reaches a majority.
+func (s *survey) duringTerm(actions engine.Moments, elected engine.Moment) engine.Moments {
+	term := actions.From(elected)
+	steppedDown := s.Past.Statuses().From(elected).First(func(m engine.Moment) bool {
+		return m.Node == elected.Node && m.Event > elected.Event
+	})
+	if steppedDown.Happened() {
+		term = term.Before(steppedDown)
+	}
+	crash := slices.IndexFunc(term, func(m engine.Moment) bool { return m.Node == elected.Node && engine.Is("crash", "lose")(m) })
+	if crash >= 0 {
+		return term[:crash+1]
+	}
+	return term
 }
 
 func amongServers(m engine.Moment) bool {

@@ -31,7 +31,7 @@ func checkFailover(r *stagetest.Run) {
 	elections := r.Past.Remembered(discovery.Elected)
 	elected := elections.Last(nil)
 	previous := elections.Before(elected).Last(nil)
-	old := r.Past.Statuses().Before(previous).Last(engine.Is("leader", "leading"))
+	old := r.Past.Statuses().Before(previous).Last(engine.Is("leader", "leading", "leads"))
 	for _, m := range r.Past.Actions().From(previous).Before(elected) {
 		if engine.IsFault(m) && engine.Sprint("%", engine.Duration(elected.At-m.At).Rounded()) == r.Counters[i].Value {
 			return
