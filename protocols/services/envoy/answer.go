@@ -43,7 +43,7 @@ func condition(s *engine.Snapshot, id engine.NodeID) (how string, since engine.M
 		return "is down", cause.Outage(s.Past.Actions(), id)
 	case m.Paused:
 		return "is paused", cause.Outage(s.Past.Actions(), id)
-	case serving.Barrier(s, s.OfRole("proxy"), []engine.NodeID{id}) != "":
+	case unreachable(s, id):
 		return "is unreachable", cause.Cut(s.Past.Actions(), engine.ID('p', 1), id)
 	case h.fails:
 		return "returns 5xx", serving.LastCall(s, id, serving.Of[Fail])
@@ -51,6 +51,13 @@ func condition(s *engine.Snapshot, id engine.NodeID) (how string, since engine.M
 		return "is slow", serving.LastCall(s, id, serving.Of[Slow])
 	}
 	return "", since
+}
+
+// unreachable reports whether the network keeps a host from the proxies. A proxy's own isolation is no fault of the hosts.
+func unreachable(s *engine.Snapshot, id engine.NodeID) bool {
+	absent := func(id engine.NodeID) bool { return serving.Absence(s, id) != "" }
+	present := slices.DeleteFunc(slices.Clone(s.OfRole("proxy")), absent)
+	return absent(id) || serving.Barrier(s, present, []engine.NodeID{id}) != ""
 }
 
 func rotationOf(s *engine.Snapshot) (r rotationState) {

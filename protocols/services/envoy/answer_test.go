@@ -29,7 +29,7 @@ func TestCardsAfterSeveralFaults(t *testing.T) {
 		{Settings: "host=10 max-ejection=70%", Incidents: "crash n1; crash n2; crash n3; crash n4; crash n5", Verdict: engine.Degraded},
 		{Incidents: "crash n1; crash n2", Verdict: engine.Good,
 			Says: "Both broken hosts are out of rotation, each within 1.", Blames: "crash n1"},
-	})
+	}, checkRotation)
 }
 
 func TestRandomIncidents(t *testing.T) {
