@@ -67,7 +67,9 @@ func answer(a *engine.Answer) {
 	down := a.Member(databaseID).Down
 	blocked := a.Select(func(m engine.Member) bool { return m.Status.Name == "blocked" && !m.Down && !down })
 	a.Count("Anomalies", "%", s.graph.Total).When(s.graph.Total > 0, engine.Broken)
-	a.Count("Committed", "%", s.commits)
+	if committed := a.Count("Committed", "%", s.commits); onNewDisk(a) {
+		committed.Noting("on the new disk")
+	}
 	a.Count("Aborted", "%", s.aborts)
 	a.Count("Blocked sessions", "%", len(blocked)).When(len(blocked) > 0, engine.Degraded)
 	a.Count("Longest wait", "%", cause.Service(&a.Snapshot, engine.Second, nil).Slowest)
@@ -85,6 +87,13 @@ func answer(a *engine.Answer) {
 	case !explainOutage(a, s, blocked):
 		explainLatest(a, s, refusals.Last(nil))
 	}
+}
+
+// onNewDisk reports whether the server has started on an empty disk. Its counts were on the old one, so they began again at zero.
+func onNewDisk(a *engine.Answer) bool {
+	return a.Past.Actions().Before(lastAtServer(a, "restart")).First(func(m engine.Moment) bool {
+		return m.Name == "lose" && m.Node == databaseID
+	}).Happened()
 }
 
 // mentionOutage adds an outage that still lasts to an answer about harm. It is an aside, because the page goes on

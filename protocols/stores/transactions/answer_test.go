@@ -1,10 +1,12 @@
 package transactions
 
 import (
+	"slices"
 	"testing"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/stagetest"
+	"quorumlab/protocols/sim"
 )
 
 func TestCardsAfterSeveralFaults(t *testing.T) {
@@ -21,20 +23,49 @@ func TestCardsAfterSeveralFaults(t *testing.T) {
 	})
 }
 
+// checkCommitted compares the counter with the responses that the server has sent since it started on its present disk.
+func checkCommitted(r *stagetest.Run) {
+	var newDisk engine.Moment
+	lost := false
+	for _, m := range r.Past.Actions() {
+		switch {
+		case m.Node == databaseID && m.Name == "lose":
+			lost = true
+		case m.Node == databaseID && m.Name == "restart" && lost:
+			newDisk, lost = m, false
+		}
+	}
+	type statement struct {
+		session   engine.NodeID
+		conn, seq int
+	}
+	commits := map[statement]bool{} // a response can be sent again
+	for _, m := range r.Past.Sent(CommandComplete{}).From(newDisk) {
+		if c := m.Value.(CommandComplete); c.Tag == "COMMIT" || c.Tag == "COMMIT PREPARED" {
+			commits[statement{m.Peer, c.Conn, c.Seq}] = true
+		}
+	}
+	r.Expect("Committed", len(commits))
+	if note := r.Counter("Committed").Note; (note == "on the new disk") != newDisk.Happened() {
+		r.Errorf("the note of Committed is %q", note)
+	}
+}
+
+func TestCommittedSaysThatItCountsFromANewDisk(t *testing.T) {
+	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
+		{Incidents: "Run a race; lose n1; Restart", Verdict: engine.Broken, Says: "2 acknowledged commits were lost"},
+	}, checkCommitted)
+}
+
 func TestRandomIncidents(t *testing.T) {
 	stagetest.PlayRandom(t, &Protocol, 20, func(r *stagetest.Run) {
-		type statement struct {
-			session   engine.NodeID
-			conn, seq int
-		}
-		commits := map[statement]bool{} // a response can be sent again
-		for _, m := range r.Past.Sent(CommandComplete{}) {
-			if c := m.Value.(CommandComplete); c.Tag == "COMMIT" || c.Tag == "COMMIT PREPARED" {
-				commits[statement{m.Peer, c.Conn, c.Seq}] = true
-			}
-		}
-		r.Expect("Committed", len(commits))
-		r.ExpectSlowest("Longest wait", stagetest.Ops[any](r))
+		checkCommitted(r)
+		// Nobody waits for the statement of a session that has crashed.
+		r.ExpectSlowest("Longest wait", slices.DeleteFunc(stagetest.Ops[any](r), func(op sim.Op) bool {
+			return op.Open() && r.Past.Actions().First(func(m engine.Moment) bool {
+				return m.Name == "crash" && m.Node == op.Client && (m.At >= op.CallAt || r.Member(op.Client).Down)
+			}).Happened()
+		}))
 		if p := r.Params.(Params); p.DefaultTransactionIsolation == "serializable" {
 			r.Expect("Anomalies", 0)
 		}
