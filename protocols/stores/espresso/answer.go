@@ -196,7 +196,8 @@ func explainService(s *storeanswer.Store, c *census) {
 		return
 	default:
 		s.Conclude(engine.Good, "Available", "Every partition has a master, and no write was lost")
-		s.Because(s.Past.Present(), engine.AtName("Storage nodes"), "No master has changed, and % of % replicas are online", c.online, c.hosted)
+		s.Because(s.Past.Present(), engine.AtName("Storage nodes"), "No master has changed, and % of % online", c.online,
+			say.Count(c.hosted, "replica is", "replicas are"))
 	}
 	s.Cost()
 	s.BecauseServed(s.Last(s.Writes))
