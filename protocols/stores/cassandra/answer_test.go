@@ -38,6 +38,9 @@ func TestRandomIncidents(t *testing.T) {
 		}
 		r.Expect("Hints", hints)
 		for _, n := range engine.Each[*node](r.Running) {
+			if len(n.replicas(n.ring, "any")) == 0 {
+				continue // it has lost its disk, and has not joined the ring again
+			}
 			r.ExpectLargestShare("Largest share", func(key string) engine.NodeID { return n.replicas(n.ring, key)[0] })
 			break
 		}
