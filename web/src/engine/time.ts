@@ -27,7 +27,7 @@ export function stretch(from: number, to: number, end: number, short = false): s
   return to < end ? Say.stretchOf(range, span(end)) : range;
 }
 
-const units: Record<string, number> = { us: 1, µs: 1, ms: 1000, s: 1_000_000, m: 60_000_000 };
+const units: Record<string, number> = { us: 1, µs: 1, ms: 1000, s: 1_000_000, m: 60_000_000, h: 3_600_000_000 };
 
 /** A moment in scenario notation: a time and, optionally, how many of the events at that time have happened. */
 export interface Moment {
@@ -40,10 +40,10 @@ export function eventAt(run: { countAt(t: number): number }, { t, place }: Momen
   return place === undefined ? run.countAt(t) : Math.min(run.countAt(t - 1) + place, run.countAt(t));
 }
 
-/** Parses "381ms", "1.5s" or "507.2ms#1". "#1" means after the first event at that time. */
+/** Parses a time as a scenario does: "381ms", "1.5s", "1m30s" or "507.2ms#1". "#1" means after the first event at that time. */
 export function parseMoment(text: string): Moment | undefined {
-  const m = /^(\d+(?:\.\d+)?)(us|µs|ms|s|m)(?:#(\d+))?$/.exec(text.trim());
-  const unit = m?.[2] && units[m[2]];
-  if (!m?.[1] || !unit) return undefined;
-  return { t: Math.round(Number(m[1]) * unit), place: m[3] === undefined ? undefined : Number(m[3]) };
+  const [, amounts, place] = /^((?:\d+(?:\.\d+)?(?:[uµm]?s|m|h))+)(?:#(\d+))?$/.exec(text.trim()) ?? [];
+  if (!amounts) return undefined;
+  const t = [...amounts.matchAll(/([\d.]+)(\D+)/g)].reduce((sum, [, value, unit = ""]) => sum + Number(value) * (units[unit] ?? 0), 0);
+  return { t: Math.round(t), place: place === undefined ? undefined : Number(place) };
 }

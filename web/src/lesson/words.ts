@@ -1,6 +1,7 @@
 // Every word that the script of a lesson says, in one place, so that another language is another catalogue. A name in braces
 // is a placeholder; a sentence that counts has a form for one and one for others, chosen by its placeholder {n}.
 
+import { parseMoment } from "../engine/time";
 import { number, time } from "../words/numbers";
 
 interface Plural {
@@ -105,10 +106,8 @@ export function say<W extends Word>(word: W, ...[values]: Values<W>): string {
   return sentence.replace(/\{(\w+)\}/g, (_, name: string) => written(given[name] ?? ""));
 }
 
-const unitSizes: Readonly<Record<string, number>> = { ms: 1e3, s: 1e6, m: 6e7 };
-
 /** "2.18 s" for "2186.745ms#1", and "12 min 31 s" for "751032.868ms": a moment as it is told. */
 export function told(at: string): string {
-  const [, value, unit = ""] = /^([\d.]+)(us|µs|ms|s|m)/.exec(at) ?? [];
-  return value === undefined ? at : time(Math.round(Number(value) * (unitSizes[unit] ?? 1)));
+  const moment = parseMoment(at);
+  return moment ? time(moment.t) : at;
 }
