@@ -7,6 +7,7 @@ import { figures, type Figure } from "../figure/figure";
 import { embedParts } from "../figure/options";
 import { clusterLineOf } from "../engine/program";
 import { scenario, type Start } from "../engine/site-scenario";
+import { parseMoment } from "../engine/time";
 import { ownText, renderedText } from "./own-text";
 import { namesSandbox, scenarioName } from "./shown-parts";
 import { moduleToStartWith } from "./starter";
@@ -18,8 +19,8 @@ import * as Say from "../words/guest";
 /** Supplies the figure's scenario, and returns whether that succeeded. On failure, the figure shows the reason. */
 export async function loadScenario(lab: HTMLElement, figure: Figure, fallback: Element): Promise<boolean> {
   const name = scenarioName(lab), rendered = renderedText(lab), own = rendered ? unrender(rendered) : ownText(lab);
-  const { show } = figure.options, unknown = show?.find((part) => !embedParts.includes(part));
-  const mistake = unknown ? Say.unknownPart(unknown, embedParts.join(", ")) : own === undefined && Words.changedByMarkdown;
+  const { show } = figure.options;
+  const mistake = attributeMistake(figure.options) ?? (own === undefined && Words.changedByMarkdown);
   if (mistake) {
     figure.lacks(mistake);
     return false;
@@ -46,6 +47,14 @@ export async function loadScenario(lab: HTMLElement, figure: Figure, fallback: E
     });
     return false;
   }
+}
+
+/** What is wrong with the show or at attribute, if anything. */
+function attributeMistake({ show, at }: Figure["options"]): string | undefined {
+  const unknown = show?.find((part) => !embedParts.includes(part));
+  if (unknown) return Say.unknownPart(unknown, embedParts.join(", "));
+  const isStart = Number(at) === 0; // empty, or zero, which needs no unit
+  return isStart || parseMoment(at) ? undefined : Say.notATime(at);
 }
 
 /** The settings, seed and nodes attributes as one line. A recorded run has its own settings, and a text without a cluster line has none. */

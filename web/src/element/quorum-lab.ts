@@ -192,7 +192,9 @@ export class QuorumLab extends HTMLElement {
   async #start(figure: Figure, fallback: Element): Promise<void> {
     // A room supplies its own run.
     if (this.hasAttribute("room")) return;
-    if (!figure.options.text || (!this.#savedState && (["seed", "nodes", "settings", "show"].some((name) => this.hasAttribute(name)) || renderedText(this)))) {
+    const { text, at } = figure.options;
+    const needsChecking = ["seed", "nodes", "settings", "show"].some((name) => this.hasAttribute(name)) || (at && !parseMoment(at));
+    if (!text || (!this.#savedState && (needsChecking || renderedText(this)))) {
       const { loadScenario } = await import("./load-scenario");
       if (!(await loadScenario(this, figure, fallback))) return;
     }

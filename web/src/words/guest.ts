@@ -14,6 +14,7 @@ export enum Words {
 export const noScenario = (name: Put): string => `There is no scenario called “${name}”. It may have been renamed; each system’s Scenarios tab lists them.`;
 export const noSandbox = (name: Put): string => `There is no sandbox called “${name}”. Use the name in a system’s URL, such as “kafka” for /play/kafka.`;
 export const unknownPart = (word: Put, valid: Put): string => `The show attribute has an unknown part, “${word}”. The valid parts are: ${valid}.`;
+export const notATime = (text: Put): string => `The at attribute, “${text}”, is not a time. Write a number and its unit, such as “513ms” or “1.5s”.`;
 export const notLoaded = (why: Put): string => `The scenario could not be loaded: ${why}.`;
 export const policyForgets = (site: Put): string => `this page’s Content-Security-Policy must allow frame-src ${site}`;
 export const silent = (site: Put): string => `${site} is not responding`;
