@@ -278,7 +278,8 @@ func (f *finished) checkFix() {
 		return
 	}
 	settings := f.fix.Fix.Settings
-	if regexp.MustCompile(`(^| )(latency|loss|dup|fsync|seed|page-cache-delay)=`).MatchString(settings) {
+	batchCommitLog := f.protocol.Name == "cassandra" && settings == "page-cache-delay=0ms" // the real setting commitlog_sync: batch
+	if regexp.MustCompile(`(^| )(latency|loss|dup|fsync|seed|page-cache-delay)=`).MatchString(settings) && !batchCommitLog {
 		f.t.Errorf("the fix %s changes the simulator", settings)
 	}
 	varied := ask[progress](f.page, "vary 1\n%s", settings)
