@@ -28,7 +28,8 @@ func TestNothingMovesWhileTheFigureComesAlive(t *testing.T) {
 	requireRelease(t)
 	for _, at := range figured(t) {
 		sizes := []sight{desktop, phone}
-		if !*every && strings.Count(at, "/") > 1 && at != "/lessons/elections" && !strings.HasPrefix(at, "/play/raft/") && !strings.HasPrefix(at, "/play/saga/") && at != "/embed/raft/leader-crash" {
+		sampled := at == "/lessons/elections" || at == "/lessons/retries" || at == "/lessons/tail-latency"
+		if !*every && strings.Count(at, "/") > 1 && !sampled && !strings.HasPrefix(at, "/play/raft/") && !strings.HasPrefix(at, "/play/saga/") && at != "/embed/raft/leader-crash" {
 			continue
 		}
 		if at == "/" || strings.HasPrefix(at, "/embed") || strings.HasPrefix(at, "/play/raft/") {
