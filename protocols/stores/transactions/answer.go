@@ -66,11 +66,16 @@ func answer(a *engine.Answer) {
 	}
 	down := a.Member(databaseID).Down
 	blocked := a.Select(func(m engine.Member) bool { return m.Status.Name == "blocked" && !m.Down && !down })
-	a.Count("Anomalies", "%", s.graph.Total).When(s.graph.Total > 0, engine.Broken)
-	if committed := a.Count("Committed", "%", s.commits); onNewDisk(a) {
-		committed.Noting("on the new disk")
+	stored := func(name string, count int) *engine.Counter {
+		counter := a.Count(name, "%", count)
+		if onNewDisk(a) {
+			counter.Noting("on the new disk")
+		}
+		return counter
 	}
-	a.Count("Aborted", "%", s.aborts)
+	stored("Anomalies", s.graph.Total).When(s.graph.Total > 0, engine.Broken)
+	stored("Committed", s.commits)
+	stored("Aborted", s.aborts)
 	a.Count("Blocked sessions", "%", len(blocked)).When(len(blocked) > 0, engine.Degraded)
 	a.Count("Longest wait", "%", cause.Service(&a.Snapshot, engine.Second, nil).Slowest)
 

@@ -46,12 +46,14 @@ func checkCommitted(r *stagetest.Run) {
 		}
 	}
 	r.Expect("Committed", len(commits))
-	if note := r.Counter("Committed").Note; (note == "on the new disk") != newDisk.Happened() {
-		r.Errorf("the note of Committed is %q", note)
+	for _, name := range []string{"Anomalies", "Committed", "Aborted"} {
+		if note := r.Counter(name).Note; (note == "on the new disk") != newDisk.Happened() {
+			r.Errorf("the note of %s is %q", name, note)
+		}
 	}
 }
 
-func TestCommittedSaysThatItCountsFromANewDisk(t *testing.T) {
+func TestCountersSayThatTheyCountFromANewDisk(t *testing.T) {
 	stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
 		{Incidents: "Run a race; lose n1; Restart", Verdict: engine.Broken, Says: "2 acknowledged commits were lost"},
 	}, checkCommitted)
