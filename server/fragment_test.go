@@ -31,6 +31,13 @@ func TestAnEncodedHashSignInTheAtParameterIsKept(t *testing.T) {
 	}
 }
 
+func TestTheAtParameterTakesATimeInSeveralUnits(t *testing.T) {
+	s := start(t, nil)
+	for _, page := range []string{"/play/raft/leader-crash", "/embed/raft/leader-crash"} {
+		has(t, s, page+"?at=1m30s", `at="1m30s"`)
+	}
+}
+
 func TestTheFragmentRedirectNeverLeavesTheSite(t *testing.T) {
 	s := start(t, nil)
 	for _, sent := range []string{"//example.org%23x", "/%2Fexample.org%23x", "/%2F%2Fexample.org%23x", "/%5Cexample.org%23x", "/x/..//example.org%23x"} {

@@ -104,6 +104,7 @@ func TestQueriesGiveWhatTheServerGives(t *testing.T) {
 			"/play/raft/leader-crash?against=paxos",
 			"/play/raft?at=2s&play&against=paxos",
 			"/play/raft?at=%22",
+			"/play/raft?at=1s500ms",
 			"/embed/raft/leader-crash?at=513ms&seed=9&nodes=7&theme=dark&compact&clocks=vector&settings=PreVote%3Dtrue",
 			"/embed/raft/leader-crash?seed=-1&nodes=7%0A&theme=pink&clocks=wall&play",
 			hidden,

@@ -11,7 +11,7 @@ export interface PlanStep {
 
 /** The values that server/embed.go accepts. */
 const valid = {
-  at: /^[0-9]{1,12}(\.[0-9]{1,6})?(us|ms|s|m|h)(#[0-9]{1,9})?$/,
+  at: /^([0-9]{1,12}(\.[0-9]{1,6})?(us|ms|s|m|h)){1,5}(#[0-9]{1,9})?$/,
   seed: /^[0-9]{1,19}$/,
   nodes: /^[0-9]{1,19}$/,
   show: /^[ -~]{1,500}$/,
