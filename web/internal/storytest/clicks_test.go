@@ -67,6 +67,16 @@ func TestEachFaultOfAMenuHasItsRepairInPlainView(t *testing.T) {
 	}
 }
 
+func TestCorrectingAClockUndoesAnOffsetInAnyUnit(t *testing.T) {
+	for offset, want := range map[string]string{"1h": "offset=-1h", "-1m30s": "offset=90s"} {
+		text := "cluster raft\nskew n2 offset=" + offset + "\nrun 1s\n"
+		got := runScript[visit](t, "clicks.ts", map[string]any{"text": text, "clicks": []string{"n2: Correct its clock"}})
+		if len(got.Actions) == 0 || !strings.HasSuffix(got.Actions[len(got.Actions)-1].Line, want) {
+			t.Errorf("after offset=%s, the actions are %v, want %s last", offset, got.Actions, want)
+		}
+	}
+}
+
 func TestACardGetsItsFaultsInOneUpdate(t *testing.T) {
 	got := clickInRaft(t, nil, "n1: Crash", "n2: Crash", "n3: Crash").Published
 	namesCrash := func(step string) bool { return strings.Contains(step, "n2 crashes") }
