@@ -1,7 +1,7 @@
 program: memberlist 0.5.4
 runs: 5
 scale: 1
-lag: 166ms
+lag: 7ms
 branches:
   - name: main
     cluster: cluster swim nodes=5 seed=1
@@ -16,19 +16,19 @@ branches:
             verdict: agrees
           - kind: time
             simulator: 2.17s
-            real: [1.49s, 1.77s, 2.84s, 1.84s, 1.23s]
+            real: [1.92s, 1.9s, 1.92s, 2.95s, 2.8s]
             verdict: agrees
       - line: run 1s
         compared:
           - kind: time
             subject: suspected n3 stops changing
             simulator: 50ms
-            real: [0s, 0s, 0s, 0s, 275ms]
+            real: [211ms, 109ms, 220ms, 216ms, 430ms]
             verdict: agrees
           - kind: time
             subject: alive n3 stops changing
             simulator: 50ms
-            real: [0s, 0s, 0s, 0s, 0s]
+            real: [211ms, 109ms, 220ms, 216ms, 430ms]
             verdict: agrees
       - line: expect suspected n3 = 4
         compared:
@@ -42,7 +42,7 @@ branches:
           - kind: time
             subject: alive n3 stops changing
             simulator: 31ms
-            real: [1s, 787ms, 903ms, 232ms, 215ms]
+            real: [210ms, 419ms, 226ms, 211ms, 211ms]
             verdict: agrees
       - line: expect alive n3 = 4
         compared:
