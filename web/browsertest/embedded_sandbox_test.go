@@ -103,13 +103,15 @@ func TestMistakesInAnEmbedAreExplained(t *testing.T) {
 	t.Parallel()
 	p := openAt(t, guest(t, `<quorum-lab sandbox="raft" show="score stage"></quorum-lab><quorum-lab sandbox="raft" settings="prevote"></quorum-lab>
 		<quorum-lab><pre>cluster rafts</pre></quorum-lab>
-		<quorum-lab scenario="raft/leader-crash" at="40"></quorum-lab><quorum-lab at="40 sec"><pre>cluster raft</pre></quorum-lab>`, nil), desktop)
+		<quorum-lab scenario="raft/leader-crash" at="40"></quorum-lab><quorum-lab at="40 sec"><pre>cluster raft</pre></quorum-lab>
+		<quorum-lab id="zero" scenario="raft/leader-crash" at="0"></quorum-lab>`, nil), desktop)
 	p.run(`window.notices = () => [...document.querySelectorAll('quorum-lab')].map(l => l.shadowRoot?.querySelector('.failed .notice')?.innerText ?? '')`)
 	p.until("an unknown part gets the valid ones", `/“score”.*counters, stage, incidents, settings, code/.test(notices()[0])`)
 	p.until("a setting needs a value", `/prevote has no value.*name=value/.test(notices()[1])`)
 	p.until("a bad scenario is reported", `notices()[2].includes('rafts')`)
 	p.run(`document.querySelectorAll('quorum-lab').forEach(l => l.wake())`)
 	p.until("a time needs its unit", `/“40”.*513ms/.test(notices()[3]) && /“40 sec”.*513ms/.test(notices()[4])`)
+	p.until("zero needs none", `document.getElementById('zero').shadowRoot?.querySelector('.cluster') && notices()[5] === ''`)
 	p.run(`lab.setAttribute('show', 'stage')`)
 	p.alive()
 	p.must("only the listed part shows", `$('.cluster') && !$('.scoreboard') && !$('.incidents') && !button('Settings') && !$('.code')`)
