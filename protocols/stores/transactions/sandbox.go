@@ -107,9 +107,18 @@ func commitPrepared(s *engine.Snapshot) []string {
 // loseServersDisk destroys the server's disk. It applies once a session has run a statement of its own and all have their results, so that
 // there can be a commit to lose.
 func loseServersDisk(s *engine.Snapshot) []string {
-	const openings = 2
-	if totals := s.History.Totals(0); totals.Sent <= openings || totals.Open > 0 {
+	if !readerRanStatement(s) || s.History.Totals(0).Open > 0 {
 		return nil
 	}
 	return incident.First(incident.Role("database"), "lose %")(s)
+}
+
+// readerRanStatement reports whether a session has run anything but the opening, which an incident at the very start replaces.
+func readerRanStatement(s *engine.Snapshot) bool {
+	for op := range s.Recent(s.History.Count()) {
+		if op.In != (SQL{Text: opening}) {
+			return true
+		}
+	}
+	return false
 }
