@@ -114,6 +114,23 @@ func TestLogsMoveWithARunThatPlays(t *testing.T) {
 	p.must("each of them was drawn", `drawn.slice(0, 10).every(Boolean)`)
 }
 
+func TestAFrameThatArrivesAfterAStepsAnimationCompletesThePicture(t *testing.T) {
+	t.Parallel()
+	p := figure(t, "/play/raft/leader-crash?at=400ms", desktop)
+	// The step back asks for its frame while it is animated, and gets it only after the arrival has been drawn.
+	p.run(`const {figure} = lab, {player} = figure, {session} = player, frame = session.frame.bind(session);
+		const target = session.run.previous(session.run.previous(player.k, session.first), session.first);
+		session.frame = async k => {
+			if (k !== target) return frame(k);
+			do await new Promise(requestAnimationFrame); while (figure.shown().how === 'film');
+			window.wasLate = true;
+			return frame(k);
+		};
+		player.back();
+		player.back()`)
+	p.until("the picture is complete", `window.wasLate && lab.figure.shown().how !== 'film' && lab.figure.shown().before`)
+}
+
 func TestCutHealHoldDropAndDelayByHand(t *testing.T) {
 	t.Parallel()
 	p := figure(t, "/play/mutex/contention", desktop)

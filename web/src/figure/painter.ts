@@ -246,7 +246,8 @@ export class Painter {
         this.#fetching = false;
         // During playback the playhead has moved on, and this is the closest frame available.
         if (session === this.#host.current.session && player.playing && frame.event <= player.k) this.frame = frame;
-        this.schedule(how, true);
+        // A step's animation may have ended meanwhile, and nothing would replace one more frame of it.
+        this.schedule(how === "film" ? this.#how : how, true);
       },
       (e: unknown) => {
         this.#fetching = false;
