@@ -74,10 +74,10 @@ export class Ring {
       const w = Math.min(170, widthOf(text, style));
       for (const [at, r] of this.#labeled && text ? places : []) {
         const angle = (at / turn) * 2 * Math.PI, edge = Math.abs(Math.sin(angle)) * w / 2 + Math.abs(Math.cos(angle)) * 7, p = this.#point(at, r < 0 ? -r - edge : r + edge);
-        const rect = { x: clamp(p.x - w / 2, this.box.x, this.box.x + this.box.w - w), y: p.y - 6, w, h: 12 };
+        const { box } = this, rect = { x: clamp(p.x - w / 2, box.x, box.x + box.w - w), y: clamp(p.y - 6, box.y, box.y + box.h - 12), w, h: 12 };
         if (taken.some((t) => overlaps(t, rect))) continue;
         taken.push(rect);
-        top.text(`${style} t-halo`, rect.x, p.y + 4, text, w + 1);
+        top.text(`${style} t-halo`, rect.x, rect.y + 10, text, w + 1);
         return;
       }
     };
