@@ -43,9 +43,16 @@ func TestAPastedConfigurationShowsWhatLosesDataAndWhichLineToChange(t *testing.T
 	p := figure(t, "/play/kafka?paste", calm)
 	pasteProperties(p)
 	p.click(`usable('Apply and run all incidents')`)
-	for _, title := range []string{"Isolate the leader", "Power outage", "Kill the followers", "Kill the leader, then Restart brokers"} {
-		p = p.unsettled() // the table takes long to fill
-		p.until("the table fills row by row", `row(`+text(title)+`)`)
+	// The table takes long to fill, so each wait is only for its next incident.
+	p = p.unsettled()
+	const full = `$('dialog[open] progress').hidden`
+	p.until("the table begins to fill", `row('Isolate the leader')`)
+	for !get[bool](p, full) {
+		before := get[string](p, `summary()`)
+		p.until("the table advances", full+` || summary() !== `+text(before))
+	}
+	for _, title := range []string{"Power outage", "Kill the followers", "Kill the leader, then Restart brokers"} {
+		p.must("the table has a row for "+title, `row(`+text(title)+`)`)
 	}
 	p.until("the table counts the incidents that lose data", `/[1-9] loses? data/.test(summary())`)
 	p.must("the summary begins with the unsafe setting", `summary().startsWith('Unsafe setting: acks=1. Of ')`)
