@@ -102,7 +102,9 @@ export class Ring {
   #drawWalk(pen: Pen, key: number, replicas: readonly string[], tokens: readonly { at: number; card: Card }[], r: number, taken: Rect[]): void {
     const ahead = replicas.map((id) => Math.min(turn, ...tokens.filter((t) => t.card.id === id).map((t) => (t.at - key + turn) % turn)));
     pen.path("sg-walk", `M${xy(this.#point(key, this.#radius + 5))}L${xy(this.#point(key, r))}${this.#arc(key, Math.max(0, ...ahead.filter((d) => d < turn)), r)}`);
-    pen.circle("sg-key", this.#point(key, r), this.#labeled ? 4.5 : 3.5);
+    const dot = this.#point(key, r);
+    pen.circle("sg-key", dot, this.#labeled ? 4.5 : 3.5);
+    taken.push(around(dot, dot, 4));
     replicas.forEach((id, n) => {
       const i = this.cards.findIndex((c) => c.id === id);
       if (i < 0 || !this.#labeled) return;
