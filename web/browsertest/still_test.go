@@ -90,6 +90,31 @@ func subtestOf(page string) string {
 	return path.Dir(rest) + "/" + kind
 }
 
+// A browser may paint a page of which it has parsed only the beginning.
+func TestALessonsTitleIsNotPaintedWhereItWillNotStay(t *testing.T) {
+	t.Parallel()
+	p := open(t, "/lessons/paxos", desktop)
+	got := get[struct {
+		Whole, Begun float64
+		Shown        [2]bool
+	}](p, `(() => {
+		const head = document.querySelector('.ql-lesson-head'), spread = head.closest('ql-spread'), begun = spread.cloneNode();
+		const top = e => e.getBoundingClientRect().top, shown = e => getComputedStyle(e).visibility === 'visible';
+		const Whole = top(head), title = head.cloneNode(true);
+		begun.appendChild(head.parentNode.cloneNode()).append(title);
+		spread.before(begun);
+		const seen = {Whole, Begun: top(title), Shown: [shown(head), shown(title)]};
+		begun.remove();
+		return seen;
+	})()`)
+	if !got.Shown[0] {
+		t.Error("the whole page hides its title")
+	}
+	if got.Shown[1] && got.Begun != got.Whole {
+		t.Errorf("the title is painted at %.0f px, and then moves to %.0f px", got.Begun, got.Whole)
+	}
+}
+
 func TestNothingMovesWhileARunPlays(t *testing.T) {
 	t.Parallel()
 	p := open(t, "/about", desktop)
