@@ -12,13 +12,14 @@ import (
 
 var comment = regexp.MustCompile(` # .*`)
 
-// Each file is a failure as that release's simtest saved it. The hash is what its `quorumlab run FILE --hash` printed.
+// Each file is a failure as that release saved it. The hash is what its `quorumlab run FILE --hash` printed.
 func TestEachReleasesRecordingOpensWhole(t *testing.T) {
 	for _, want := range []struct {
 		file, hash string
 		verdict    engine.Verdict
 	}{
 		{"testdata/released-e46bd3e.txt", "f7c3e755700459f0", engine.Broken},
+		{"testdata/released-f248c87.txt", "df61d6c5d9e3175f", engine.Broken},
 	} {
 		t.Run(want.file, func(t *testing.T) {
 			data, err := os.ReadFile(want.file)

@@ -37,6 +37,8 @@ func recordRelease(t *testing.T, binary, folder string) {
 	r := &releaseRecorder{site: &site{t: t, url: url}}
 	room := r.holdClass()
 	r.collectHomework(room)
+	r.teachClass()
+	r.contents.Written = r.serverTime()
 	hash, err := exec.Command(binary, "room", "join", r.contents.Student.Code, "--until", "1s", "--hash", "--server", url).Output()
 	if err != nil {
 		t.Fatalf("asking the release for the room's hash: %v", err)
@@ -170,7 +172,6 @@ func (r *releaseRecorder) collectHomework(room string) {
 	r.note(path+"read", about(late, true), http.StatusOK)
 	r.note(path+"own", idle, http.StatusOK)
 	r.note(path+"own", deleted, http.StatusForbidden)
-	r.contents.Written = r.serverTime()
 }
 
 // serverTime reads the server's clock, to the second.

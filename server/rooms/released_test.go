@@ -128,7 +128,7 @@ func losses(path string, got, want any) (found []string) {
 	case map[string]any:
 		members, _ := got.(map[string]any)
 		for name, value := range want {
-			if name != "now" { // the server's clock
+			if name != "now" && name != "deletesMax" { // these follow the server's clock and flags, and are not stored
 				found = append(found, losses(path+"."+name, members[name], value)...)
 			}
 		}
