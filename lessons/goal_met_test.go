@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"quorumlab/protocols/all"
-	"quorumlab/protocols/challenge"
+	"quorumlab/protocols/play/challenge"
 	"quorumlab/protocols/sim"
 	"quorumlab/server/lesson"
 )

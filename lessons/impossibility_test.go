@@ -8,7 +8,7 @@ import (
 
 	"quorumlab/lessons"
 	"quorumlab/protocols/all"
-	"quorumlab/server/reference"
+	"quorumlab/server/catalog/reference"
 )
 
 func TestTheTableOfSystemModelsMatchesTheEnginesAssumptions(t *testing.T) {

@@ -9,7 +9,7 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
-	"quorumlab/server/interview"
+	"quorumlab/server/lesson/interview"
 	"quorumlab/server/lesson/lessontest"
 )
 

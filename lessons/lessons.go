@@ -1,7 +1,7 @@
 // Package lessons is what is read: a folder a lesson, named by the lesson's id.
 //
-// The folder interview holds the questions of an interview, a file a question: package server/interview tells their format.
-// The folder labs holds the programming labs, one subfolder each: see package server/internal/labs.
+// The folder interview holds the questions of an interview, a file a question: package server/lesson/interview tells their format.
+// The folder labs holds the programming labs, one subfolder each: see package server/internal/content/labs.
 //
 // A folder holds the lesson's text, lesson.md, whose format package server/lesson tells, and its figures. A figure is a scenario, <id>/<figure>.txt, whose name everywhere is
 // lesson/<id>/<figure>: on the command line, in /play/…, in an embed. It says what it shows in expect lines and has its

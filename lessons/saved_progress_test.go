@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"quorumlab/lessons"
-	"quorumlab/server/interview"
 	"quorumlab/server/lesson"
+	"quorumlab/server/lesson/interview"
 )
 
 // savedNames lists what readers' browsers and links refer to, one line each. A released line must never be removed or edited.

@@ -76,7 +76,7 @@ func TestEverySettingThatALessonNamesIsAcceptedOrReportedAsNotModeled(t *testing
 			check(file, m[1], m[2])
 		}
 	})
-	each(os.DirFS("../server/internal/glossary"), "terms/*.txt", func(file, text string) {
+	each(os.DirFS("../server/internal/content/glossary"), "terms/*.txt", func(file, text string) {
 		for _, key := range keyInGlossary.FindAllString(text, -1) {
 			check(file, key, "")
 		}

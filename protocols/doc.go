@@ -2,5 +2,5 @@
 //
 // The packages below it are the simulator and everything that runs on it, with no server or page code. README.md in this folder
 // lists each of them (platform, shared parts, engines by family, specifications and registries) and the imports allowed between them.
-// Start with [quorumlab/protocols/engine], then [quorumlab/protocols/mutex], then [quorumlab/protocols/sim].
+// Start with [quorumlab/protocols/engine], then [quorumlab/protocols/models/mutex], then [quorumlab/protocols/sim].
 package protocols

@@ -9,8 +9,8 @@ import (
 	"quorumlab/protocols/all"
 	"quorumlab/protocols/all/registry"
 	"quorumlab/wasm/bridge"
+	"quorumlab/wasm/internal/trials"
 	"quorumlab/wasm/modules"
-	"quorumlab/wasm/trials"
 )
 
 func TestTheFindModuleHasEachSmallProtocolAndMatchesNativeCounts(t *testing.T) {

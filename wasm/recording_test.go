@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"quorumlab/protocols/analysis/export"
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/export"
 	"quorumlab/protocols/recorded"
 	"quorumlab/wasm/bridge"
 )

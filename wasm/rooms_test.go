@@ -12,7 +12,7 @@ import (
 	"quorumlab/protocols/all/core"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/enginetest/testinput"
-	"quorumlab/protocols/roomlog"
+	"quorumlab/protocols/play/roomlog"
 	"quorumlab/protocols/sim"
 	"quorumlab/wasm/bridge"
 	"quorumlab/wasm/modules"
@@ -152,13 +152,13 @@ func TestAllWhoFollowARoomHaveTheSameRunsNativelyAndAsWebAssembly(t *testing.T) 
 // The properties that are drawn for the fold, and all else that its package tests, hold in a browser's arithmetic, too.
 func TestTheFoldHasItsPropertiesAsWebAssembly(t *testing.T) {
 	t.Parallel()
-	testinput.WasmPackages(t, "-test", "quorumlab/protocols/roomlog")
-	testinput.Files(t, "../protocols/roomlog")
+	testinput.WasmPackages(t, "-test", "quorumlab/protocols/play/roomlog")
+	testinput.Files(t, "../protocols/play/roomlog")
 	root, err := exec.Command("go", "env", "GOROOT").Output()
 	if err != nil {
 		t.Fatal(err)
 	}
-	test := modules.Go("test", "core", "-vet=off", "-exec", filepath.Join(strings.TrimSpace(string(root)), "lib", "wasm", "go_js_wasm_exec"), "quorumlab/protocols/roomlog")
+	test := modules.Go("test", "core", "-vet=off", "-exec", filepath.Join(strings.TrimSpace(string(root)), "lib", "wasm", "go_js_wasm_exec"), "quorumlab/protocols/play/roomlog")
 	if out, err := test.CombinedOutput(); err != nil {
 		t.Errorf("%v\n%s", err, out)
 	}

@@ -21,7 +21,7 @@ var (
 	rewrite = flag.Bool("rewrite", false, "grade all mutants, and list those with full marks in solutions/harmless.txt")
 )
 
-const harmlessHead = "# The mutants of reference.py that get full marks. See \"Test a built-in lab\" in lessons/TESTING.md.\n"
+const harmlessHead = "# The mutants of reference.py that get full marks. See \"Test a built-in lab\" in web/docs/contributors/testing-lessons.md.\n"
 
 // TestMutantsLosePoints requires that every mutant of a reference solution loses points, unless it is listed as harmless.
 func TestMutantsLosePoints(t *testing.T) {

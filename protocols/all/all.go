@@ -5,16 +5,16 @@ package all
 import (
 	"slices"
 
+	"quorumlab/protocols/all/copies"
 	"quorumlab/protocols/all/core"
 	"quorumlab/protocols/all/etcd"
+	"quorumlab/protocols/all/members"
+	"quorumlab/protocols/all/operations"
+	"quorumlab/protocols/all/services"
+	"quorumlab/protocols/all/stores"
+	"quorumlab/protocols/all/systems"
 	"quorumlab/protocols/compose"
-	"quorumlab/protocols/copies"
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/members"
-	"quorumlab/protocols/operations"
-	"quorumlab/protocols/services"
-	"quorumlab/protocols/stores"
-	"quorumlab/protocols/systems"
 )
 
 // Module is the WebAssembly module of the protocols that need a large library.

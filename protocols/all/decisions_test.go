@@ -7,7 +7,7 @@ import (
 
 	"quorumlab/protocols"
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/link"
+	"quorumlab/protocols/play/link"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
 )

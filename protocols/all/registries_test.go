@@ -8,7 +8,7 @@ import (
 
 	"quorumlab/protocols"
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/members/fleet"
+	"quorumlab/protocols/kit/fleet"
 )
 
 // Package fleet describes the shared scenarios.

@@ -7,7 +7,7 @@ import (
 
 	"quorumlab/protocols"
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/roomlog"
+	"quorumlab/protocols/play/roomlog"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
 )

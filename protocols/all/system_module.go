@@ -9,7 +9,7 @@ import (
 // SystemRaftModule is SystemModule with the etcd part. The Raft library is large, so only systems that have that part load it.
 const SystemRaftModule = "system-raft"
 
-// ModuleFor returns the module that runs a scenario, given its protocol's module. It mirrors systemModuleOf in web/src/engine/program.ts.
+// ModuleFor returns the module that runs a scenario, given its protocol's module. It mirrors systemModuleOf in web/src/model/engine/program.ts.
 func ModuleFor(module, text string) string {
 	if module != SystemModule {
 		return module

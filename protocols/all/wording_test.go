@@ -11,11 +11,11 @@ import (
 	"unicode/utf8"
 
 	"quorumlab/protocols"
+	"quorumlab/protocols/analysis/tracing"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/search/random"
 	"quorumlab/protocols/sim"
-	"quorumlab/protocols/tracing"
 )
 
 const (

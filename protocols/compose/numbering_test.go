@@ -7,7 +7,7 @@ import (
 	"quorumlab/protocols/compose/internal/parts"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/canon"
-	"quorumlab/protocols/members/etcd"
+	"quorumlab/protocols/models/etcd"
 )
 
 // Type numbers are hashed. This test changes the engines' declarations, so it must not run in parallel.

@@ -19,5 +19,5 @@
 //     pointers that nothing else shares. Copies, canonical bytes, pictures and differences are derived from the type. A
 //     node whose state is a foreign library's implements Stateful.
 //
-// protocols/README.md has the map of the folder; a test over the sources keeps these rules.
+// web/docs/contributors/protocols.md has the map of the folder; a test over the sources keeps these rules.
 package engine

@@ -6,7 +6,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/history"
-	"quorumlab/protocols/register"
+	"quorumlab/protocols/kit/register"
 )
 
 func TestAnOperationThatItsModelMisclassifiesIsReported(t *testing.T) {

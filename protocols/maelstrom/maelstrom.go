@@ -1,5 +1,5 @@
 // Package maelstrom tests a node that speaks the protocol of Maelstrom, Jepsen's workbench for distributed systems. The command
-// quorumlab test is a thin layer over [Test], and protocols/docs/maelstrom.md is its guide.
+// quorumlab test is a thin layer over [Test], and web/docs/users/maelstrom.md is its guide.
 //
 // Any program runs in real time. A Go package or a WASI module runs in virtual time, where a seed repeats exactly, so Test tries
 // many seeds and shortens a failure.

@@ -37,7 +37,7 @@ type Result struct {
 	Seed      uint64 `json:"seed"`
 	Messages  int    `json:"messages"`
 	Repeat    string `json:"repeat"` // the arguments of quorumlab test that run it again, quoted for a shell
-	Recording string `json:"-"`      // see protocols/docs/recordings.md
+	Recording string `json:"-"`      // see web/docs/users/recordings.md
 }
 
 // A Finding is one thing that is wrong with a run.

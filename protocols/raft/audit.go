@@ -3,9 +3,9 @@ package raft
 import (
 	pb "go.etcd.io/etcd/raft/v3/raftpb"
 
-	"quorumlab/protocols/copies/keyed"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/kit/keyed"
 )
 
 // dataAudit counts a compare-and-swap as a read, and as a write if it succeeded.

@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/lives"
+	"quorumlab/protocols/kit/lives"
 )
 
 // What lies on a client's disk.

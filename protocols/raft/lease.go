@@ -5,7 +5,7 @@ import (
 	pb "go.etcd.io/etcd/raft/v3/raftpb"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/lease"
+	"quorumlab/protocols/kit/lease"
 )
 
 // Values of the lease parameter.

@@ -2,7 +2,7 @@ package raft
 
 import (
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/lease"
+	"quorumlab/protocols/kit/lease"
 )
 
 // Params are the parameters of a cluster. Those of the library are read when a server starts.

@@ -5,7 +5,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/realkeys"
-	"quorumlab/protocols/lease"
+	"quorumlab/protocols/kit/lease"
 )
 
 // Protocol is etcd/raft.

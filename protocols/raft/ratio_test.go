@@ -5,10 +5,10 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/protocols/bank"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/kit/bank"
+	"quorumlab/protocols/models/twophase"
 	"quorumlab/protocols/sim"
-	"quorumlab/protocols/twophase"
 )
 
 const ratioRuns = 9 // of each side, in turns, so that a noisy machine is noisy for both

@@ -10,8 +10,8 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/replog"
-	"quorumlab/protocols/lease"
-	"quorumlab/protocols/lives"
+	"quorumlab/protocols/kit/lease"
+	"quorumlab/protocols/kit/lives"
 )
 
 // What lies on a server's disk.

@@ -1,4 +1,4 @@
-// Package recorded plays a recording of real code, as simtest or `quorumlab test` writes it. protocols/docs/recordings.md describes the format.
+// Package recorded plays a recording of real code, as simtest or `quorumlab test` writes it. web/docs/users/recordings.md describes the format.
 //
 // Each recording becomes a protocol with a fixed run: its steps are the events of a [sim.Tape], and its verdict is the one that the
 // test reported. No code runs, so nothing can be added to the run.

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"quorumlab/protocols/engine"
+	singlecopy "quorumlab/protocols/models/single-copy"
 	"quorumlab/protocols/scenario"
-	singlecopy "quorumlab/protocols/single-copy"
 )
 
 func output(t *testing.T, text string) string {

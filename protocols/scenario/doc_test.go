@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
+	"quorumlab/protocols/analysis/tracing"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/sim"
-	"quorumlab/protocols/tracing"
 )
 
 func TestThePackageCommentListsTheGoalsThatEveryProtocolHas(t *testing.T) {

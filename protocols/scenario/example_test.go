@@ -5,8 +5,8 @@ import (
 	"log"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/models/twophase"
 	"quorumlab/protocols/scenario"
-	"quorumlab/protocols/twophase"
 )
 
 // The coordinator of a two-phase commit crashes after sending Prepare, so the transfer never commits. A failed

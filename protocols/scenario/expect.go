@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strconv"
 
+	"quorumlab/protocols/analysis/tracing"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/sim"
-	"quorumlab/protocols/tracing"
 )
 
 // Expect is what a line expects of the run where it stands. Exactly one of Goal, Violated, Ended and Same is set.

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/protocols/mutex"
+	"quorumlab/protocols/models/mutex"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/scenario/scenariotest"
 	"quorumlab/protocols/sim"

@@ -7,7 +7,7 @@ import (
 	"pgregory.net/rapid"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/mutex"
+	"quorumlab/protocols/models/mutex"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
 )

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/models/twophase"
 	"quorumlab/protocols/scenario"
-	"quorumlab/protocols/twophase"
 )
 
 // twoPasts: n3 votes yes in the one and no in the other, and n2 hears nothing of either.

@@ -9,7 +9,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/enginetest"
-	"quorumlab/protocols/mutex"
+	"quorumlab/protocols/models/mutex"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/script"
 	"quorumlab/protocols/script/declare"

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	twophasespec "quorumlab/protocols/twophase-spec"
+	twophasespec "quorumlab/protocols/models/twophase-spec"
 )
 
 const (

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/mutex"
+	"quorumlab/protocols/models/mutex"
 	"quorumlab/protocols/search/random"
 )
 

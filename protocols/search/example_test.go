@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"log"
 
-	"quorumlab/protocols/mutex"
+	"quorumlab/protocols/models/mutex"
 	"quorumlab/protocols/search"
 )
 

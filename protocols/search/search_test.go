@@ -9,15 +9,15 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/protocols/abd"
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/mutex"
-	paxosspec "quorumlab/protocols/paxos-spec"
+	"quorumlab/protocols/models/abd"
+	"quorumlab/protocols/models/mutex"
+	paxosspec "quorumlab/protocols/models/paxos-spec"
+	singlecopy "quorumlab/protocols/models/single-copy"
+	"quorumlab/protocols/models/tcommit"
+	twophasespec "quorumlab/protocols/models/twophase-spec"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
-	singlecopy "quorumlab/protocols/single-copy"
-	"quorumlab/protocols/tcommit"
-	twophasespec "quorumlab/protocols/twophase-spec"
 )
 
 func managers(n int) map[byte]int { return map[byte]int{'r': n} }

@@ -6,9 +6,9 @@ import (
 	"testing"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/mutex"
+	"quorumlab/protocols/models/mutex"
+	twophasespec "quorumlab/protocols/models/twophase-spec"
 	"quorumlab/protocols/search/random"
-	twophasespec "quorumlab/protocols/twophase-spec"
 )
 
 // A recorder is a test that is told how it went.

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/mutex"
-	raftsmall "quorumlab/protocols/raft-small"
+	"quorumlab/protocols/models/mutex"
+	raftsmall "quorumlab/protocols/models/raft-small"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
 )

@@ -5,10 +5,10 @@ import (
 	"testing"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/saga"
+	"quorumlab/protocols/models/saga"
+	"quorumlab/protocols/models/tickets"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
-	"quorumlab/protocols/tickets"
 )
 
 // runScenario runs a scenario and fails the test if an expectation fails.

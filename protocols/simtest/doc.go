@@ -17,7 +17,7 @@
 // Every failure is saved in the folder simtest-failures as a recording, which Quorumlab's player steps through. A seed chooses the
 // faults, but doesn't fix Go's scheduler: it repeats exactly only with [Options.Exact], and only for an unchanged test binary.
 //
-// The guide, protocols/docs/simtest.md, has a complete example, the flags and the limits. The rest of this comment has the details
+// The guide, web/docs/users/simtest.md, has a complete example, the flags and the limits. The rest of this comment has the details
 // that a test rarely depends on.
 //
 // # The network

@@ -24,7 +24,7 @@ func TestTheGuidesStepsByHandAndItsExampleFindTheBug(t *testing.T) {
 		}
 		return string(text)
 	}
-	guide := read(root, "protocols/docs/simtest.md")
+	guide := read(root, "web/docs/users/simtest.md")
 	block := func(start string) string {
 		match := regexp.MustCompile("(?s)```\\w+\n(" + start + ".*?)```").FindStringSubmatch(guide)
 		if match == nil {
@@ -51,7 +51,7 @@ func TestTheGuidesStepsByHandAndItsExampleFindTheBug(t *testing.T) {
 	const goMod = "module example.com/shop\n\ngo 1.24\n"
 	write("go.mod", goMod)
 	write("internal/stock/stock.go", "package stock\n")
-	// This is the guide's variant for a clone. server/clonetest runs the same go mod edit with a Git URL.
+	// This is the guide's variant for a clone. server/servertest/clonetest runs the same go mod edit with a Git URL.
 	steps := strings.Replace(block("mkdir"), "HOST/PATH/quorumlab.git@main", `"$CLONE"`, 1)
 	if out, err := shell(".", steps); err != nil {
 		t.Fatalf("%v:\n%s", err, out)

@@ -17,8 +17,8 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/server/accept"
 	"quorumlab/server/assets/manifest"
+	"quorumlab/server/internal/build/accept"
 )
 
 // ErrNotBuilt is what Embedded returns in a program that was built before `make build` had made its assets.

@@ -21,8 +21,8 @@ import (
 	"github.com/andybalholm/brotli"
 
 	"quorumlab/protocols/enginetest/prereq"
-	"quorumlab/server/accept"
 	"quorumlab/server/assets/manifest"
+	"quorumlab/server/internal/build/accept"
 )
 
 func built(t *testing.T) *Assets {

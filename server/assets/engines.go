@@ -13,8 +13,8 @@ import (
 	"io/fs"
 	"slices"
 
-	"quorumlab/server/accept"
 	"quorumlab/server/assets/manifest"
+	"quorumlab/server/internal/build/accept"
 )
 
 // The engines of a build are its modules and the worker that runs them. They can be put away as one piece, and serve a page

@@ -7,8 +7,8 @@ import (
 	"io"
 	"io/fs"
 
-	"quorumlab/server/accept"
 	"quorumlab/server/assets/manifest"
+	"quorumlab/server/internal/build/accept"
 )
 
 // A file is one file in each encoding that is stored: "br", "gzip" and accept.Identity. Modules are stored in brotli only;

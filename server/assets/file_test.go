@@ -10,8 +10,8 @@ import (
 	"runtime"
 	"testing"
 
-	"quorumlab/server/accept"
 	"quorumlab/server/assets/manifest"
+	"quorumlab/server/internal/build/accept"
 )
 
 // folder opens a new dist folder whose manifest lists f and which holds

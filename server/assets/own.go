@@ -8,8 +8,8 @@ import (
 	"maps"
 	"slices"
 
-	"quorumlab/server/accept"
 	"quorumlab/server/assets/manifest"
+	"quorumlab/server/internal/build/accept"
 )
 
 // Own names the WebAssembly module with a user's own protocols. The built-in scripts don't know about it, so pages list its

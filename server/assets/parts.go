@@ -6,8 +6,8 @@ import (
 	"strconv"
 	"sync"
 
-	"quorumlab/server/accept"
 	"quorumlab/server/assets/manifest"
+	"quorumlab/server/internal/build/accept"
 )
 
 // A page resumes an interrupted download in parts: ?part=N starts at byte N·manifest.PartSize. Range requests would not work,

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/server/accept"
+	"quorumlab/server/internal/build/accept"
 )
 
 // Cache-Control values: cacheForever for a path with a content hash, cacheRevalidate for a path whose content can change,

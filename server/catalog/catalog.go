@@ -14,8 +14,8 @@ import (
 	"quorumlab/protocols/all"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
-	"quorumlab/server/internal/evidence"
-	"quorumlab/server/reference"
+	"quorumlab/server/catalog/reference"
+	"quorumlab/server/internal/content/evidence"
 )
 
 // A Protocol is what a cluster can run.

@@ -3,7 +3,7 @@ package catalog
 import (
 	"strings"
 
-	"quorumlab/server/internal/evidence"
+	"quorumlab/server/internal/content/evidence"
 )
 
 // EvidencePath returns the URL path of the protocol's recorded scenarios or, if it has none, of its entry in the list of all engines.

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"sync"
 
-	"quorumlab/server/finder"
-	"quorumlab/server/internal/glossary"
-	"quorumlab/server/internal/sitesearch"
+	"quorumlab/server/internal/content/finder"
+	"quorumlab/server/internal/content/glossary"
+	"quorumlab/server/internal/content/sitesearch"
 )
 
 // A Finder searches the glossary, lessons, protocols, scenarios and pages. If the site does not cover a topic, it says so and suggests

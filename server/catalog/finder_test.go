@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/server/internal/sitesearch"
+	"quorumlab/server/internal/content/sitesearch"
 )
 
 func newTestFinder(t *testing.T) *Finder {

@@ -3,7 +3,7 @@ package catalog
 import (
 	"slices"
 
-	"quorumlab/server/internal/glossary"
+	"quorumlab/server/internal/content/glossary"
 )
 
 // A Definition is a glossary entry, with links to what this site has on it.

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/server/reference"
+	"quorumlab/server/catalog/reference"
 )
 
 func grouped(groups ...Group) []Protocol {

@@ -16,7 +16,7 @@ import (
 	"quorumlab/protocols/search"
 	"quorumlab/protocols/search/bounds"
 	"quorumlab/protocols/sim"
-	"quorumlab/server/internal/terminal"
+	"quorumlab/server/internal/program/terminal"
 )
 
 // Exit codes that are specific to check.

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"text/tabwriter"
 
-	"quorumlab/protocols/causality"
+	"quorumlab/protocols/analysis/causality"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"

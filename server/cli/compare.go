@@ -10,7 +10,7 @@ import (
 	"strings"
 	"text/tabwriter"
 
-	"quorumlab/protocols/cost"
+	"quorumlab/protocols/analysis/cost"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"

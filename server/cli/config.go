@@ -14,7 +14,7 @@ import (
 
 	"quorumlab/protocols/configfile"
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/link"
+	"quorumlab/protocols/play/link"
 	"quorumlab/protocols/scenario"
 	"quorumlab/wasm/answer"
 )

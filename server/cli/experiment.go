@@ -9,8 +9,8 @@ import (
 	"runtime/debug"
 	"time"
 
+	"quorumlab/protocols/analysis/experiment"
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/experiment"
 )
 
 // experiment defines the command that runs many trials of a scenario.

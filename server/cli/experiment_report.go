@@ -6,8 +6,8 @@ import (
 	"strings"
 	"text/tabwriter"
 
+	"quorumlab/protocols/analysis/experiment"
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/experiment"
 )
 
 // An outcome is the result of an experiment.

@@ -9,9 +9,9 @@ import (
 	"strings"
 	"time"
 
+	"quorumlab/protocols/analysis/export"
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/export"
-	"quorumlab/protocols/link"
+	"quorumlab/protocols/play/link"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
 )

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/protocols/link"
+	"quorumlab/protocols/play/link"
 )
 
 func TestRunExportsANameAFileAndStandardInputAlike(t *testing.T) {

@@ -4,7 +4,7 @@ import (
 	"io"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/link"
+	"quorumlab/protocols/play/link"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
 )

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/link"
+	"quorumlab/protocols/play/link"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
 )

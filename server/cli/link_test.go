@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/protocols/link"
+	"quorumlab/protocols/play/link"
 )
 
 const linked = `cluster mutex nodes=3 seed=1

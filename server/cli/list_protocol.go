@@ -4,10 +4,10 @@ import (
 	"slices"
 	"strings"
 
+	"quorumlab/protocols/analysis/tracing"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/sim"
-	"quorumlab/protocols/tracing"
-	"quorumlab/server/reference"
+	"quorumlab/server/catalog/reference"
 )
 
 // A jsonField describes a parameter or an injectable bug, either of which a cluster line can set.

@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"text/tabwriter"
 
+	"quorumlab/protocols/analysis/tracing"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
-	"quorumlab/protocols/tracing"
 )
 
 // printLogs prints the logs of all nodes in the run's first branch, sorted by local time. It marks lines that appear before

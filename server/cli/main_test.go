@@ -9,7 +9,7 @@ import (
 	"testing/fstest"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/mutex"
+	"quorumlab/protocols/models/mutex"
 )
 
 func TestFlagsMayFollowArguments(t *testing.T) {

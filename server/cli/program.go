@@ -15,7 +15,7 @@ import (
 	"quorumlab/protocols/scenario/charset"
 	"quorumlab/protocols/script"
 	"quorumlab/protocols/sim"
-	"quorumlab/server/internal/textfile"
+	"quorumlab/server/internal/program/textfile"
 )
 
 // lookup finds protocols for the scenario parser. Unlike m.protocol, it accepts programs and recordings, and systems even if no entry

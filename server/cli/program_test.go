@@ -9,7 +9,7 @@ import (
 	"testing"
 	"unicode/utf16"
 
-	"quorumlab/protocols/link"
+	"quorumlab/protocols/play/link"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/script"
 	"quorumlab/protocols/search"

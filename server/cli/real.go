@@ -7,8 +7,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"quorumlab/protocols/conformance"
-	"quorumlab/server/internal/evidence"
+	"quorumlab/protocols/analysis/conformance"
+	"quorumlab/server/internal/content/evidence"
 )
 
 // recordedCase returns the record named PROTOCOL/NAME, or nil.

@@ -14,10 +14,10 @@ import (
 	"strconv"
 	"strings"
 
+	"quorumlab/protocols/analysis/tracing"
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/link"
+	"quorumlab/protocols/play/link"
 	"quorumlab/protocols/scenario"
-	"quorumlab/protocols/tracing"
 	"quorumlab/wasm/answer"
 )
 

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"text/tabwriter"
 
+	"quorumlab/protocols/analysis/tracing"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
-	"quorumlab/protocols/tracing"
 )
 
 const (

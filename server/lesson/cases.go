@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
-	"quorumlab/protocols/challenge"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/play/challenge"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
 )

@@ -3,8 +3,8 @@ package lesson
 import (
 	"fmt"
 
-	"quorumlab/protocols/challenge"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/play/challenge"
 	"quorumlab/protocols/scenario"
 )
 

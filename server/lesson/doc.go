@@ -43,7 +43,7 @@
 //
 // A lesson in a teacher's folder (serve --lessons) needs only a title: title in the front matter, or else its first heading. It may
 // also use images, links to files in its folder, any heading level, rules and footnotes, and has no limit on minutes.
-// lessons/README.md lists the defaults and limits, and lessons/TEACHING.md says how an assigned lesson is scored.
+// web/docs/users/writing-lessons.md lists the defaults and limits, and web/docs/users/teaching.md says how an assigned lesson is scored.
 //
 // # Blocks
 //
@@ -144,7 +144,7 @@
 //
 // # Challenges
 //
-// A challenge block asks the reader to make something happen. Package protocols/challenge documents the rules. A challenge in the
+// A challenge block asks the reader to make something happen. Package protocols/play/challenge documents the rules. A challenge in the
 // middle of a lesson belongs to the section that contains it.
 //
 //	name:   n3-wins
@@ -168,7 +168,7 @@
 //
 // The check tries the solution, doing nothing, each trick, and many random scripts within the budget.
 //
-// An impossible challenge needs a file <name>.proof that describes an exhaustive search (package protocols/challenge/proof).
+// An impossible challenge needs a file <name>.proof that describes an exhaustive search (package protocols/play/challenge/proof).
 // `quorumlab lesson check --write` records the result there; for built-in lessons, use `go test ./lessons -rewrite`. A reader who
 // answers that it is impossible can repeat the search in the browser.
 //
@@ -214,7 +214,7 @@
 //
 // An experiment block runs one scenario thousands of times in the browser, and plots the results next to published ones.
 //
-//	name:  raft-small/split-vote         a built-in experiment (package protocols/experiment) with one measure
+//	name:  raft-small/split-vote         a built-in experiment (package protocols/analysis/experiment) with one measure
 //	title: Slower networks cause …       one idea, as a sentence
 //	runs:  elections                     what to call the trials; default: runs
 //	ask:   In how many elections …?      a prediction to make before the first trial; optional, and requires from
@@ -303,7 +303,7 @@
 //
 // The rest of this page is for developers of the site.
 //
-// A lesson page is readable without JavaScript; web/src/lesson makes it interactive. Anything that would give away an answer is in a
+// A lesson page is readable without JavaScript; web/src/pages/lesson makes it interactive. Anything that would give away an answer is in a
 // closed <details>, so the layout doesn't shift when the script loads and everything is still reachable if it doesn't. [data-controls]
 // is an empty element that reserves space for the script's buttons.
 //
@@ -382,7 +382,7 @@
 //
 // On a lesson page, a figure draws nothing past its at attribute until the script says how far the reader may see. Outside a frame, the
 // narration is always shown. Once a figure has loaded (ql-alive), the script controls it through the element's conductor
-// (web/src/element/conductor.ts):
+// (web/src/assembly/element/conductor.ts):
 //
 //	text, branch, event, time, playing, shut      what is shown; shut means that the reader may not see any further yet
 //	open(text, at?)                  loads another scenario. Without at, it keeps the moment, branch and zoom, and the next play
@@ -410,5 +410,5 @@
 // The browser stores the reader's answers under ql-lesson-ID. Under ql-progress it stores the dates on which each lesson was first
 // {"seen": …} and {"done": …}. A lesson is done when all challenges are won, or all predictions and questions are answered. [data-anew]
 // clears both. A won challenge saves its number of actions as challenge-NAME, and the actions as challenge-NAME.attempt. If the lesson is
-// assigned, these notes become the submission: see package server/internal/answerkey.
+// assigned, these notes become the submission: see package server/internal/coursework/answerkey.
 package lesson

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"quorumlab/protocols"
+	"quorumlab/protocols/analysis/experiment"
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/experiment"
 	"quorumlab/protocols/scenario"
 )
 

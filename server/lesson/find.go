@@ -5,13 +5,13 @@ import (
 	"fmt"
 	"strings"
 
-	"quorumlab/protocols/challenge"
-	"quorumlab/protocols/challenge/proof"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/play/challenge"
+	"quorumlab/protocols/play/challenge/proof"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/search/bounds"
 	"quorumlab/protocols/sim"
-	"quorumlab/server/reference"
+	"quorumlab/server/catalog/reference"
 )
 
 // A Find is a block that runs the model checker in the browser. Package lessontest verifies its expected result.

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"quorumlab/protocols/challenge"
+	"quorumlab/protocols/play/challenge"
 )
 
 // A Figure is a live run.

@@ -9,7 +9,7 @@ import (
 	"github.com/yuin/goldmark/ast"
 	"github.com/yuin/goldmark/util"
 
-	"quorumlab/server/internal/glossary"
+	"quorumlab/server/internal/content/glossary"
 )
 
 // termScheme begins the destination of a link to a glossary entry: [quorums](term:), [majority](term:quorum).

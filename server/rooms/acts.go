@@ -11,9 +11,9 @@ import (
 	"golang.org/x/time/rate"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/roomlog"
-	"quorumlab/server/journal"
-	"quorumlab/server/wire"
+	"quorumlab/protocols/play/roomlog"
+	"quorumlab/server/rooms/journal"
+	"quorumlab/server/rooms/wire"
 )
 
 // How often entries may come.

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/protocols/roomlog"
-	"quorumlab/server/wire"
+	"quorumlab/protocols/play/roomlog"
+	"quorumlab/server/rooms/wire"
 )
 
 func TestARevocationHoldsForAllActsAfterItHoweverTheyRace(t *testing.T) {

@@ -12,11 +12,11 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/server/internal/admin"
-	"quorumlab/server/internal/assignments"
-	"quorumlab/server/internal/classes"
-	"quorumlab/server/internal/retention"
-	"quorumlab/server/journal"
+	"quorumlab/server/internal/coursework/assignments"
+	"quorumlab/server/internal/coursework/classes"
+	"quorumlab/server/internal/storage/admin"
+	"quorumlab/server/internal/storage/retention"
+	"quorumlab/server/rooms/journal"
 )
 
 // AdminHandler serves /admin/ for `quorumlab admin`, which needs Config.AdminSecret. It doesn't belong on a public address.

@@ -6,9 +6,9 @@ import (
 	"errors"
 	"net/http"
 
-	"quorumlab/server/internal/assignments"
-	"quorumlab/server/journal"
-	"quorumlab/server/wire"
+	"quorumlab/server/internal/coursework/assignments"
+	"quorumlab/server/rooms/journal"
+	"quorumlab/server/rooms/wire"
 )
 
 var (

@@ -11,11 +11,11 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/server/cluster/clustertest"
-	"quorumlab/server/internal/assignments"
-	"quorumlab/server/internal/classload"
-	"quorumlab/server/journal"
-	"quorumlab/server/wire"
+	"quorumlab/server/internal/coursework/assignments"
+	"quorumlab/server/internal/coursework/classload"
+	"quorumlab/server/rooms/journal"
+	"quorumlab/server/rooms/wire"
+	"quorumlab/server/servertest/cluster/clustertest"
 )
 
 func echoLab(work string) (assignments.Material, bool) {

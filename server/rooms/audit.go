@@ -8,10 +8,10 @@ import (
 	"slices"
 	"time"
 
-	"quorumlab/server/internal/admin"
-	"quorumlab/server/internal/assignments"
-	"quorumlab/server/internal/classes"
-	"quorumlab/server/journal"
+	"quorumlab/server/internal/coursework/assignments"
+	"quorumlab/server/internal/coursework/classes"
+	"quorumlab/server/internal/storage/admin"
+	"quorumlab/server/rooms/journal"
 )
 
 var errNoItem = errors.New("no such room or assignment")

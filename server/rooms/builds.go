@@ -11,8 +11,8 @@ import (
 	"sync"
 	"time"
 
-	"quorumlab/server/journal"
-	"quorumlab/server/wire"
+	"quorumlab/server/rooms/journal"
+	"quorumlab/server/rooms/wire"
 )
 
 // A room is run by the engines with which it was opened, also when the servers have others by then: each server puts its own

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/protocols/roomlog"
+	"quorumlab/protocols/play/roomlog"
 )
 
 // A stamped is what engines are to a server, told apart by a stamp.

@@ -5,10 +5,10 @@ import (
 	"net/http"
 	"time"
 
-	"quorumlab/server/internal/assignments"
-	"quorumlab/server/internal/classes"
-	"quorumlab/server/internal/classload"
-	"quorumlab/server/wire"
+	"quorumlab/server/internal/coursework/assignments"
+	"quorumlab/server/internal/coursework/classes"
+	"quorumlab/server/internal/coursework/classload"
+	"quorumlab/server/rooms/wire"
 )
 
 // A taughtClass is a class at one server.

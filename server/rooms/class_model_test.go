@@ -12,10 +12,10 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/server/internal/assignments"
-	"quorumlab/server/internal/classes"
-	"quorumlab/server/internal/classload"
-	"quorumlab/server/wire"
+	"quorumlab/server/internal/coursework/assignments"
+	"quorumlab/server/internal/coursework/classes"
+	"quorumlab/server/internal/coursework/classload"
+	"quorumlab/server/rooms/wire"
 )
 
 const classRoute = "/rooms/classes/"

@@ -10,10 +10,10 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/server/internal/assignments"
-	"quorumlab/server/internal/classes"
-	"quorumlab/server/internal/classload"
-	"quorumlab/server/wire"
+	"quorumlab/server/internal/coursework/assignments"
+	"quorumlab/server/internal/coursework/classes"
+	"quorumlab/server/internal/coursework/classload"
+	"quorumlab/server/rooms/wire"
 )
 
 // A cast is a class with someone in each role. Ana has work, a grade and an answer, which none of them may reach.

@@ -9,10 +9,10 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/server/internal/admin"
-	"quorumlab/server/internal/assignments"
-	"quorumlab/server/internal/classes"
-	"quorumlab/server/internal/classload"
+	"quorumlab/server/internal/coursework/assignments"
+	"quorumlab/server/internal/coursework/classes"
+	"quorumlab/server/internal/coursework/classload"
+	"quorumlab/server/internal/storage/admin"
 )
 
 // timedClass returns a class whose server's clock moves only with wait.

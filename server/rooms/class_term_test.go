@@ -12,7 +12,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"quorumlab/server/internal/classes"
+	"quorumlab/server/internal/coursework/classes"
 )
 
 var termStudents = flag.Int("students", 12, "how many students the class of the term test has")

@@ -4,9 +4,9 @@ import (
 	"context"
 	"net/http"
 
-	"quorumlab/server/internal/assignments"
-	"quorumlab/server/internal/classes"
-	"quorumlab/server/journal"
+	"quorumlab/server/internal/coursework/assignments"
+	"quorumlab/server/internal/coursework/classes"
+	"quorumlab/server/rooms/journal"
 )
 
 var errClassRequests = refused(http.StatusTooManyRequests, "rate",

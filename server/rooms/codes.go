@@ -9,9 +9,9 @@ import (
 
 	"golang.org/x/time/rate"
 
-	"quorumlab/server/internal/classes"
-	"quorumlab/server/journal"
-	"quorumlab/server/wire"
+	"quorumlab/server/internal/coursework/classes"
+	"quorumlab/server/rooms/journal"
+	"quorumlab/server/rooms/wire"
 )
 
 const (

@@ -6,8 +6,8 @@ import (
 
 	"golang.org/x/time/rate"
 
-	"quorumlab/server/journal"
-	"quorumlab/server/wire"
+	"quorumlab/server/rooms/journal"
+	"quorumlab/server/rooms/wire"
 )
 
 // wrong returns the ith of many well-formed codes that match no room.

@@ -11,10 +11,10 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/server/internal/admin"
-	"quorumlab/server/internal/assignments"
-	"quorumlab/server/internal/classload"
-	"quorumlab/server/wire"
+	"quorumlab/server/internal/coursework/assignments"
+	"quorumlab/server/internal/coursework/classload"
+	"quorumlab/server/internal/storage/admin"
+	"quorumlab/server/rooms/wire"
 )
 
 const (

@@ -16,8 +16,8 @@ import (
 	"time"
 
 	"quorumlab/protocols/all"
-	"quorumlab/server/internal/admin"
-	"quorumlab/server/journal"
+	"quorumlab/server/internal/storage/admin"
+	"quorumlab/server/rooms/journal"
 )
 
 // courseRole holds a courseConfig as JSON, and makes the test binary that server.

@@ -18,12 +18,12 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/server/cluster/clustertest"
-	"quorumlab/server/internal/admin"
-	"quorumlab/server/internal/assignments"
-	"quorumlab/server/internal/classes"
-	"quorumlab/server/internal/classload"
-	"quorumlab/server/wire"
+	"quorumlab/server/internal/coursework/assignments"
+	"quorumlab/server/internal/coursework/classes"
+	"quorumlab/server/internal/coursework/classload"
+	"quorumlab/server/internal/storage/admin"
+	"quorumlab/server/rooms/wire"
+	"quorumlab/server/servertest/cluster/clustertest"
 )
 
 var (

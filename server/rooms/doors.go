@@ -11,9 +11,9 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/roomlog"
+	"quorumlab/protocols/play/roomlog"
 	"quorumlab/protocols/sim"
-	"quorumlab/server/wire"
+	"quorumlab/server/rooms/wire"
 )
 
 // opened begins a room. Its log begins with its opening and its teacher, both or none.

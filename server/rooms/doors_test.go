@@ -9,8 +9,8 @@ import (
 	"sync"
 	"testing"
 
-	"quorumlab/protocols/roomlog"
-	"quorumlab/server/wire"
+	"quorumlab/protocols/play/roomlog"
+	"quorumlab/server/rooms/wire"
 )
 
 func TestAClassGetsInAtOnceFromOneAddress(t *testing.T) {

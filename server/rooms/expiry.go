@@ -12,10 +12,10 @@ import (
 
 	"github.com/google/uuid"
 
-	"quorumlab/server/internal/assignments"
-	"quorumlab/server/internal/classes"
-	"quorumlab/server/internal/retention"
-	"quorumlab/server/journal"
+	"quorumlab/server/internal/coursework/assignments"
+	"quorumlab/server/internal/coursework/classes"
+	"quorumlab/server/internal/storage/retention"
+	"quorumlab/server/rooms/journal"
 )
 
 const (

@@ -14,8 +14,8 @@ import (
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
-	"quorumlab/server/journal"
-	"quorumlab/server/wire"
+	"quorumlab/server/rooms/journal"
+	"quorumlab/server/rooms/wire"
 )
 
 func TestARoomIsKeptForAWeekAfterItsLastVisitorAndThenGone(t *testing.T) {

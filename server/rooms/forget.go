@@ -9,8 +9,8 @@ import (
 	"slices"
 	"time"
 
-	"quorumlab/protocols/roomlog"
-	"quorumlab/server/wire"
+	"quorumlab/protocols/play/roomlog"
+	"quorumlab/server/rooms/wire"
 )
 
 // The log's forget entry is the record that a student's data is deleted. Every server of the room purges the data when it folds that

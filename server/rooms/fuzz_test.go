@@ -5,7 +5,7 @@ import (
 
 	"golang.org/x/time/rate"
 
-	"quorumlab/protocols/roomlog"
+	"quorumlab/protocols/play/roomlog"
 )
 
 // Whatever somebody says, the server goes on, and the log says that he was it.

@@ -11,9 +11,9 @@ import (
 
 	"github.com/gorilla/websocket"
 
-	"quorumlab/protocols/roomlog"
-	"quorumlab/server/journal"
-	"quorumlab/server/wire"
+	"quorumlab/protocols/play/roomlog"
+	"quorumlab/server/rooms/journal"
+	"quorumlab/server/rooms/wire"
 )
 
 // A farewell is why somebody is not let in.

@@ -11,10 +11,10 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/protocols/roomlog"
-	"quorumlab/server/internal/assignments"
-	"quorumlab/server/internal/classes"
-	"quorumlab/server/wire"
+	"quorumlab/protocols/play/roomlog"
+	"quorumlab/server/internal/coursework/assignments"
+	"quorumlab/server/internal/coursework/classes"
+	"quorumlab/server/rooms/wire"
 )
 
 const (

@@ -1,8 +1,8 @@
 package rooms
 
 import (
-	"quorumlab/server/journal"
-	"quorumlab/server/wire"
+	"quorumlab/server/rooms/journal"
+	"quorumlab/server/rooms/wire"
 )
 
 // codeChange is a change of a room's join code. Server instances send it to each other.

@@ -20,12 +20,12 @@ import (
 
 	"quorumlab/protocols/all"
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/roomlog"
+	"quorumlab/protocols/play/roomlog"
 	"quorumlab/protocols/sim"
-	"quorumlab/server/cluster/clustertest"
-	"quorumlab/server/internal/roomload"
-	"quorumlab/server/journal"
-	"quorumlab/server/wire"
+	"quorumlab/server/internal/storage/roomload"
+	"quorumlab/server/rooms/journal"
+	"quorumlab/server/rooms/wire"
+	"quorumlab/server/servertest/cluster/clustertest"
 )
 
 var kills = flag.Int("kills", 3, "how often the server is killed while people act")

@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/protocols/roomlog"
-	"quorumlab/server/journal"
+	"quorumlab/protocols/play/roomlog"
+	"quorumlab/server/rooms/journal"
 )
 
 // long makes a room whose log has n entries more, as if people had acted in it.

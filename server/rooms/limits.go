@@ -10,7 +10,7 @@ import (
 
 	"golang.org/x/time/rate"
 
-	"quorumlab/server/wire"
+	"quorumlab/server/rooms/wire"
 )
 
 // limits are how much one address may ask for. A school is one address: a class has to get in at once,

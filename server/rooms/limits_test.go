@@ -9,8 +9,8 @@ import (
 
 	"golang.org/x/time/rate"
 
-	"quorumlab/server/journal"
-	"quorumlab/server/wire"
+	"quorumlab/server/rooms/journal"
+	"quorumlab/server/rooms/wire"
 )
 
 func TestEachRefusalNamesTheLimitThatItIsAbout(t *testing.T) {
@@ -31,7 +31,7 @@ func TestEachRefusalNamesTheLimitThatItIsAbout(t *testing.T) {
 }
 
 func TestThePageForClientsSaysTheLimitsThatAreKept(t *testing.T) {
-	page, err := os.ReadFile("../wire/doc.go")
+	page, err := os.ReadFile("wire/doc.go")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,9 +7,9 @@ import (
 	"maps"
 	"time"
 
-	"quorumlab/protocols/roomlog"
-	"quorumlab/server/internal/classes"
-	"quorumlab/server/wire"
+	"quorumlab/protocols/play/roomlog"
+	"quorumlab/server/internal/coursework/classes"
+	"quorumlab/server/rooms/wire"
 )
 
 // The secret of a meeting's pass is a key of the class, and is checked against the roster each time.

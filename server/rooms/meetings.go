@@ -7,9 +7,9 @@ import (
 	"slices"
 	"time"
 
-	"quorumlab/protocols/roomlog"
-	"quorumlab/server/internal/classes"
-	"quorumlab/server/wire"
+	"quorumlab/protocols/play/roomlog"
+	"quorumlab/server/internal/coursework/classes"
+	"quorumlab/server/rooms/wire"
 )
 
 // A meeting is a room that belongs to a class. It has no code, and its log is like any other.

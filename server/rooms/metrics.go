@@ -3,8 +3,8 @@ package rooms
 import (
 	"github.com/prometheus/client_golang/prometheus"
 
-	"quorumlab/server/internal/admin"
-	"quorumlab/server/internal/retention"
+	"quorumlab/server/internal/storage/admin"
+	"quorumlab/server/internal/storage/retention"
 )
 
 // metrics are what operators scrape of the rooms.

@@ -10,7 +10,7 @@ import (
 	"golang.org/x/text/cases"
 	"golang.org/x/text/unicode/norm"
 
-	"quorumlab/protocols/roomlog"
+	"quorumlab/protocols/play/roomlog"
 )
 
 // normalizeName converts the entry's nickname to NFC, so that é has a single spelling. From log version 2, it also adds

@@ -3,7 +3,7 @@ package rooms
 import (
 	"testing"
 
-	"quorumlab/server/wire"
+	"quorumlab/server/rooms/wire"
 )
 
 func TestANicknameThatLooksLikeTheTeachersIsRejected(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"log/slog"
 	"time"
 
-	"quorumlab/server/wire"
+	"quorumlab/server/rooms/wire"
 )
 
 const (

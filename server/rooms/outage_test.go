@@ -13,8 +13,8 @@ import (
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
 
-	"quorumlab/server/cluster/clustertest"
-	"quorumlab/server/wire"
+	"quorumlab/server/rooms/wire"
+	"quorumlab/server/servertest/cluster/clustertest"
 )
 
 func natsOptions(t *testing.T) *server.Options {

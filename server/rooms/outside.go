@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/protocols/roomlog"
+	"quorumlab/protocols/play/roomlog"
 	"quorumlab/protocols/scenario"
-	"quorumlab/server/wire"
+	"quorumlab/server/rooms/wire"
 )
 
 // own is the room that a pass opens, and the number of who has it.

@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"quorumlab/protocols/all"
-	"quorumlab/protocols/roomlog"
-	"quorumlab/server/wire"
+	"quorumlab/protocols/play/roomlog"
+	"quorumlab/server/rooms/wire"
 )
 
 const transfer = "# Alice pays Bob. All goes well.\ncluster twophase nodes=3 seed=7\n"

@@ -6,12 +6,12 @@ import (
 	"regexp"
 	"strings"
 
-	"quorumlab/protocols/roomlog"
-	"quorumlab/server/wire"
+	"quorumlab/protocols/play/roomlog"
+	"quorumlab/server/rooms/wire"
 )
 
 // pagePath matches the paths of the pages that can show a room. Guests are sent there, so it admits no other site, no
-// query and no dot segment. web/src/room/page-path.ts has the same pattern.
+// query and no dot segment. web/src/clients/room-client/page-path.ts has the same pattern.
 var pagePath = regexp.MustCompile(`^/(design|(play|labs|roles)(/(\w|%[89A-F][0-9A-F])([\w.~-]|%[89A-F][0-9A-F])*){1,6})$`)
 
 const maxPageLength = 300

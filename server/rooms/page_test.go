@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/protocols/roomlog"
-	"quorumlab/server/wire"
+	"quorumlab/protocols/play/roomlog"
+	"quorumlab/server/rooms/wire"
 )
 
 func TestOnlyAPageOfThisSiteCanShowARoom(t *testing.T) {
@@ -30,7 +30,7 @@ func TestOnlyAPageOfThisSiteCanShowARoom(t *testing.T) {
 }
 
 func TestTheBrowserChecksAPageWithTheSamePattern(t *testing.T) {
-	source, err := os.ReadFile("../../web/src/room/page-path.ts")
+	source, err := os.ReadFile("../../web/src/clients/room-client/page-path.ts")
 	if err != nil {
 		t.Fatal(err)
 	}

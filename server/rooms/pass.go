@@ -11,9 +11,9 @@ import (
 
 	"github.com/google/uuid"
 
-	"quorumlab/server/internal/retention"
-	"quorumlab/server/journal"
-	"quorumlab/server/wire"
+	"quorumlab/server/internal/storage/retention"
+	"quorumlab/server/rooms/journal"
+	"quorumlab/server/rooms/wire"
 )
 
 // A record is what is known of a room without reading its log.

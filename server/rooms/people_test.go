@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/server/wire"
+	"quorumlab/server/rooms/wire"
 )
 
 // presences reads frames of who is here until somebody's presence is as wanted.

@@ -15,11 +15,11 @@ import (
 	"time"
 
 	"quorumlab/protocols/all"
-	"quorumlab/protocols/roleplay"
-	"quorumlab/protocols/roomlog"
-	"quorumlab/server/cluster/clustertest"
-	"quorumlab/server/guest"
-	"quorumlab/server/wire"
+	"quorumlab/protocols/play/roleplay"
+	"quorumlab/protocols/play/roomlog"
+	"quorumlab/server/rooms/guest"
+	"quorumlab/server/rooms/wire"
+	"quorumlab/server/servertest/cluster/clustertest"
 )
 
 // A class is the phones of one room, and what they have been told is saved.

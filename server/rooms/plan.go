@@ -3,9 +3,9 @@ package rooms
 import (
 	"errors"
 
-	"quorumlab/protocols/roomlog"
-	"quorumlab/server/journal"
-	"quorumlab/server/wire"
+	"quorumlab/protocols/play/roomlog"
+	"quorumlab/server/rooms/journal"
+	"quorumlab/server/rooms/wire"
 )
 
 // planName is the document that holds a room's class plan and the teacher's place in it. A plan has the answers to its polls, so it

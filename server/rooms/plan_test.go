@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/server/wire"
+	"quorumlab/server/rooms/wire"
 )
 
 const secretPlan = `{"right":"the secret answer"}`

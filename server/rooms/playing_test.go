@@ -8,9 +8,9 @@ import (
 
 	"quorumlab/protocols/all"
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/roomlog"
+	"quorumlab/protocols/play/roomlog"
 	"quorumlab/protocols/sim"
-	"quorumlab/server/wire"
+	"quorumlab/server/rooms/wire"
 )
 
 const (

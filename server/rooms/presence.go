@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/roomlog"
-	"quorumlab/server/wire"
+	"quorumlab/protocols/play/roomlog"
+	"quorumlab/server/rooms/wire"
 )
 
 const (

@@ -14,7 +14,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/server/wire"
+	"quorumlab/server/rooms/wire"
 )
 
 // confidential is part of every answer, attempt and plan in this test. Ben, participant 2, is their author.

@@ -4,9 +4,9 @@ import (
 	"math/rand/v2"
 	"time"
 
-	"quorumlab/protocols/roomlog"
-	"quorumlab/server/journal"
-	"quorumlab/server/wire"
+	"quorumlab/protocols/play/roomlog"
+	"quorumlab/server/rooms/journal"
+	"quorumlab/server/rooms/wire"
 )
 
 const (

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/server/internal/assignments"
-	"quorumlab/server/journal"
+	"quorumlab/server/internal/coursework/assignments"
+	"quorumlab/server/rooms/journal"
 )
 
 func TestAReadErrorAtStartupDeletesNoHomework(t *testing.T) {

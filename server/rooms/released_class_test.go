@@ -4,9 +4,9 @@ import (
 	"net/http"
 	"strconv"
 
-	"quorumlab/server/internal/assignments"
-	"quorumlab/server/internal/classes"
-	"quorumlab/server/internal/classload"
+	"quorumlab/server/internal/coursework/assignments"
+	"quorumlab/server/internal/coursework/classes"
+	"quorumlab/server/internal/coursework/classload"
 )
 
 // teachClass leaves a class with a saved meeting, graded homework, a comment that is not yet released, a merged student and

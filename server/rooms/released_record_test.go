@@ -16,10 +16,10 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/protocols/roomlog"
-	"quorumlab/server/internal/assignments"
-	"quorumlab/server/internal/classload"
-	"quorumlab/server/wire"
+	"quorumlab/protocols/play/roomlog"
+	"quorumlab/server/internal/coursework/assignments"
+	"quorumlab/server/internal/coursework/classload"
+	"quorumlab/server/rooms/wire"
 )
 
 var releaseBinary = flag.String("record", "", "let this `binary` write testdata/released-new: see testdata/README.md")

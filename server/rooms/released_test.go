@@ -12,8 +12,8 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/server/internal/retention"
-	"quorumlab/server/wire"
+	"quorumlab/server/internal/storage/retention"
+	"quorumlab/server/rooms/wire"
 )
 
 // A release's folder in testdata has these files. testdata/README.md says how to make one.

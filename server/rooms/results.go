@@ -7,8 +7,8 @@ import (
 	"net/http"
 	"slices"
 
-	"quorumlab/protocols/roomlog"
-	"quorumlab/server/wire"
+	"quorumlab/protocols/play/roomlog"
+	"quorumlab/server/rooms/wire"
 )
 
 // results returns what a teacher may read about students. It reads the journal, so every server gives the same response.

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/protocols/roomlog"
-	"quorumlab/server/journal"
-	"quorumlab/server/wire"
+	"quorumlab/protocols/play/roomlog"
+	"quorumlab/server/rooms/journal"
+	"quorumlab/server/rooms/wire"
 )
 
 // A classroom has a teacher, Ana, and the students Ben, Cleo and Dev, who are participants 2 to 4.

@@ -58,11 +58,11 @@ import (
 	"time"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/server/internal/assignments"
-	"quorumlab/server/internal/classes"
-	"quorumlab/server/internal/retention"
-	"quorumlab/server/journal"
-	"quorumlab/server/wire"
+	"quorumlab/server/internal/coursework/assignments"
+	"quorumlab/server/internal/coursework/classes"
+	"quorumlab/server/internal/storage/retention"
+	"quorumlab/server/rooms/journal"
+	"quorumlab/server/rooms/wire"
 )
 
 // Config says how rooms are served.

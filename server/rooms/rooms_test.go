@@ -17,9 +17,9 @@ import (
 	"github.com/gorilla/websocket"
 
 	"quorumlab/protocols/all"
-	"quorumlab/protocols/roomlog"
-	"quorumlab/server/journal"
-	"quorumlab/server/wire"
+	"quorumlab/protocols/play/roomlog"
+	"quorumlab/server/rooms/journal"
+	"quorumlab/server/rooms/wire"
 )
 
 const sample = "cluster mutex nodes=3\n"

@@ -10,8 +10,8 @@ import (
 	"github.com/gorilla/websocket"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/roomlog"
-	"quorumlab/server/wire"
+	"quorumlab/protocols/play/roomlog"
+	"quorumlab/server/rooms/wire"
 )
 
 var (

@@ -3,10 +3,10 @@ package rooms
 import (
 	"strings"
 
-	"quorumlab/protocols/roomlog"
+	"quorumlab/protocols/play/roomlog"
 	"quorumlab/protocols/scenario"
-	"quorumlab/server/journal"
-	"quorumlab/server/wire"
+	"quorumlab/server/rooms/journal"
+	"quorumlab/server/rooms/wire"
 )
 
 // readMax is how much of a request or frame with a scenario is read. It allows for JSON escapes, and for any scenario that a page can run,

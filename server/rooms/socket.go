@@ -16,7 +16,7 @@ import (
 	"github.com/gorilla/websocket"
 	"golang.org/x/time/rate"
 
-	"quorumlab/server/wire"
+	"quorumlab/server/rooms/wire"
 )
 
 // Limits of a connection.

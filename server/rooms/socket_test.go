@@ -12,7 +12,7 @@ import (
 
 	"github.com/gorilla/websocket"
 
-	"quorumlab/server/wire"
+	"quorumlab/server/rooms/wire"
 )
 
 func TestClosingTellsEverybodyToComeBackAndLeavesNoGoroutineBehind(t *testing.T) {

@@ -15,12 +15,12 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/protocols/roomlog"
-	"quorumlab/server/cluster/clustertest"
-	"quorumlab/server/internal/admin"
-	"quorumlab/server/internal/assignments"
-	"quorumlab/server/journal"
-	"quorumlab/server/wire"
+	"quorumlab/protocols/play/roomlog"
+	"quorumlab/server/internal/coursework/assignments"
+	"quorumlab/server/internal/storage/admin"
+	"quorumlab/server/rooms/journal"
+	"quorumlab/server/rooms/wire"
+	"quorumlab/server/servertest/cluster/clustertest"
 )
 
 func newCourseServer(t *testing.T, dir string) (*courseServer, *site) {

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"quorumlab/protocols/all"
-	"quorumlab/protocols/roomlog"
+	"quorumlab/protocols/play/roomlog"
 	"quorumlab/protocols/scenario"
 )
 

@@ -4,9 +4,9 @@ import (
 	"fmt"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/roleplay"
-	"quorumlab/protocols/roomlog"
-	"quorumlab/server/internal/deals"
+	"quorumlab/protocols/play/roleplay"
+	"quorumlab/protocols/play/roomlog"
+	"quorumlab/server/rooms/internal/deals"
 )
 
 // tableKinds are the kinds of entry that checkTable judges.

@@ -6,10 +6,10 @@ import (
 	"testing"
 
 	"quorumlab/protocols/all"
-	"quorumlab/protocols/roleplay"
-	"quorumlab/protocols/roomlog"
-	"quorumlab/server/internal/deals"
-	"quorumlab/server/wire"
+	"quorumlab/protocols/play/roleplay"
+	"quorumlab/protocols/play/roomlog"
+	"quorumlab/server/rooms/internal/deals"
+	"quorumlab/server/rooms/wire"
 )
 
 const splitting = `"is":"tables","do":"twophase","limit":4`

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"time"
 
-	"quorumlab/server/journal"
+	"quorumlab/server/rooms/journal"
 )
 
 const (

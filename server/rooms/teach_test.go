@@ -11,8 +11,8 @@ import (
 	"github.com/gorilla/websocket"
 
 	"quorumlab/protocols/sim"
-	"quorumlab/server/journal"
-	"quorumlab/server/wire"
+	"quorumlab/server/rooms/journal"
+	"quorumlab/server/rooms/wire"
 )
 
 // These tests verify the claims on the teachers' page with test clients, which can send any message.

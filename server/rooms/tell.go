@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"quorumlab/server/wire"
+	"quorumlab/server/rooms/wire"
 )
 
 // An outgoing frame is for everybody, or for those who teach.

@@ -5,7 +5,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"quorumlab/server/wire"
+	"quorumlab/server/rooms/wire"
 )
 
 // A stepped room sends nothing by itself: its test runs the rounds.

@@ -6,9 +6,9 @@ import (
 	"net/http"
 	"strings"
 
-	"quorumlab/protocols/roomlog"
-	"quorumlab/server/journal"
-	"quorumlab/server/wire"
+	"quorumlab/protocols/play/roomlog"
+	"quorumlab/server/rooms/journal"
+	"quorumlab/server/rooms/wire"
 )
 
 // A participant moves to another device with a one-time transfer code. Only their most recent code is valid, and redeeming

@@ -10,9 +10,9 @@ import (
 	"strings"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/roomlog"
-	"quorumlab/server/journal"
-	"quorumlab/server/wire"
+	"quorumlab/protocols/play/roomlog"
+	"quorumlab/server/rooms/journal"
+	"quorumlab/server/rooms/wire"
 )
 
 // tries are the attempts at challenges: how far everybody says that he is. What he did is kept beside the log, and read

@@ -6,10 +6,10 @@ import (
 	"log/slog"
 	"time"
 
-	"quorumlab/server/internal/admin"
-	"quorumlab/server/internal/assignments"
-	"quorumlab/server/internal/retention"
-	"quorumlab/server/journal"
+	"quorumlab/server/internal/coursework/assignments"
+	"quorumlab/server/internal/storage/admin"
+	"quorumlab/server/internal/storage/retention"
+	"quorumlab/server/rooms/journal"
 )
 
 const (

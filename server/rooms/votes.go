@@ -11,8 +11,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"quorumlab/protocols/roomlog"
-	"quorumlab/server/wire"
+	"quorumlab/protocols/play/roomlog"
+	"quorumlab/server/rooms/wire"
 )
 
 const votesEach = 20 // of one participant on one question

@@ -9,9 +9,9 @@ import (
 	"strconv"
 	"strings"
 
-	"quorumlab/protocols/roomlog"
-	"quorumlab/server/journal"
-	"quorumlab/server/wire"
+	"quorumlab/protocols/play/roomlog"
+	"quorumlab/server/rooms/journal"
+	"quorumlab/server/rooms/wire"
 )
 
 // writtenName is the document that holds an anonymous poll's written answers without their authors.

@@ -8,7 +8,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/server/cli"
-	"quorumlab/server/program"
+	"quorumlab/server/internal/program"
 )
 
 // Main runs the command given by the process's arguments, then exits.

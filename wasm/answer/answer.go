@@ -4,7 +4,7 @@ package answer
 import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
-	"quorumlab/wasm/internal/story"
+	"quorumlab/wasm/internal/explain/story"
 )
 
 // A Card is a run's scoreboard and end card.

@@ -5,8 +5,8 @@ import (
 
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
-	"quorumlab/wasm/internal/rerun"
-	"quorumlab/wasm/internal/story"
+	"quorumlab/wasm/internal/explain/rerun"
+	"quorumlab/wasm/internal/explain/story"
 )
 
 // WithFix is like [Of], and also searches for the fix that the page would offer. That can take a hundred reruns.

@@ -9,7 +9,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/sim"
-	"quorumlab/wasm/internal/story"
+	"quorumlab/wasm/internal/explain/story"
 )
 
 // These checks know nothing of how the page finds causes and fixes. They play every subset of the faults, use the cluster as its

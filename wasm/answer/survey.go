@@ -5,7 +5,7 @@ import (
 	"math"
 
 	"quorumlab/protocols/scenario"
-	"quorumlab/wasm/internal/survey"
+	"quorumlab/wasm/internal/explain/survey"
 )
 
 // A Table is what all of a sandbox's incidents do to one configuration.

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/protocols/challenge"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/play/challenge"
 	"quorumlab/protocols/sim"
 	"quorumlab/wasm/internal/convert"
 	"quorumlab/wasm/internal/schema"

@@ -7,9 +7,9 @@ import (
 	"testing"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/members/etcd"
-	"quorumlab/protocols/services/envoy"
-	"quorumlab/protocols/services/rpc"
+	"quorumlab/protocols/models/envoy"
+	"quorumlab/protocols/models/etcd"
+	"quorumlab/protocols/models/rpc"
 	"quorumlab/wasm/bridge"
 )
 

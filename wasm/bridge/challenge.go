@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/protocols/challenge"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/play/challenge"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
 	"quorumlab/wasm/internal/convert"

@@ -1,7 +1,7 @@
 package bridge
 
 import (
-	"quorumlab/protocols/causality"
+	"quorumlab/protocols/analysis/causality"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/sim"
 	"quorumlab/wasm/internal/convert"

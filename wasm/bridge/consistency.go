@@ -5,7 +5,7 @@ import (
 	"quorumlab/protocols/history"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
-	"quorumlab/wasm/internal/phrase"
+	"quorumlab/wasm/internal/explain/phrase"
 	"quorumlab/wasm/internal/schema"
 )
 

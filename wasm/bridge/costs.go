@@ -1,7 +1,7 @@
 package bridge
 
 import (
-	"quorumlab/protocols/cost"
+	"quorumlab/protocols/analysis/cost"
 	"quorumlab/wasm/internal/schema"
 )
 

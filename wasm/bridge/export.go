@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"quorumlab/protocols/analysis/export"
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/export"
 	"quorumlab/wasm/internal/schema"
 )
 

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/protocols/export"
-	"quorumlab/wasm/composed"
+	"quorumlab/protocols/analysis/export"
+	"quorumlab/wasm/bridge/composed"
 )
 
 type exported struct {

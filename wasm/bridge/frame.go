@@ -7,8 +7,8 @@ import (
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/sim"
 	"quorumlab/wasm/internal/convert"
+	"quorumlab/wasm/internal/explain/story"
 	"quorumlab/wasm/internal/schema"
-	"quorumlab/wasm/internal/story"
 )
 
 // Of more a frame says how many there are, or names those that come next.

@@ -4,8 +4,8 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/sim"
 	"quorumlab/wasm/internal/convert"
+	"quorumlab/wasm/internal/explain/story"
 	"quorumlab/wasm/internal/schema"
-	"quorumlab/wasm/internal/story"
 )
 
 func scoreOf(s story.Score) schema.Score {

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/systems/mapreduce"
+	"quorumlab/protocols/models/mapreduce"
 	"quorumlab/wasm/bridge"
 )
 

@@ -7,7 +7,7 @@ import (
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/history"
 	"quorumlab/protocols/sim"
-	"quorumlab/wasm/internal/phrase"
+	"quorumlab/wasm/internal/explain/phrase"
 	"quorumlab/wasm/internal/schema"
 )
 

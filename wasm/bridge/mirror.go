@@ -4,13 +4,13 @@ import (
 	"errors"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/roomlog"
+	"quorumlab/protocols/play/roomlog"
 	"quorumlab/protocols/sim"
 	"quorumlab/wasm/internal/convert"
-	"quorumlab/wasm/internal/effort"
-	"quorumlab/wasm/internal/sandbox"
+	"quorumlab/wasm/internal/explain/effort"
+	"quorumlab/wasm/internal/explain/sandbox"
+	"quorumlab/wasm/internal/explain/story"
 	"quorumlab/wasm/internal/schema"
-	"quorumlab/wasm/internal/story"
 )
 
 // runsMax is how many branches of a room a mirror keeps computed: the last that were looked at.

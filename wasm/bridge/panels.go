@@ -4,10 +4,10 @@ import (
 	"errors"
 	"strings"
 
+	"quorumlab/protocols/analysis/tracing"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/sim"
-	"quorumlab/protocols/tracing"
 	"quorumlab/wasm/internal/schema"
 )
 

@@ -7,11 +7,11 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
-	"quorumlab/protocols/roomlog"
+	"quorumlab/protocols/play/roomlog"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
 	"quorumlab/wasm/internal/convert"
-	"quorumlab/wasm/internal/sandbox"
+	"quorumlab/wasm/internal/explain/sandbox"
 	"quorumlab/wasm/internal/schema"
 )
 

@@ -4,10 +4,10 @@ import (
 	"math"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/roomlog"
+	"quorumlab/protocols/play/roomlog"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
-	"quorumlab/wasm/internal/effort"
+	"quorumlab/wasm/internal/explain/effort"
 	"quorumlab/wasm/internal/schema"
 )
 

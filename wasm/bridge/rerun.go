@@ -5,7 +5,7 @@ import (
 	"math"
 
 	"quorumlab/protocols/sim"
-	"quorumlab/wasm/internal/rerun"
+	"quorumlab/wasm/internal/explain/rerun"
 	"quorumlab/wasm/internal/schema"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"quorumlab/protocols/engine/say"
-	"quorumlab/protocols/roomlog"
+	"quorumlab/protocols/play/roomlog"
 	"quorumlab/wasm/internal/convert"
 	"quorumlab/wasm/internal/schema"
 )

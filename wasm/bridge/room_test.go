@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/protocols/mutex"
+	"quorumlab/protocols/models/mutex"
 )
 
 type (

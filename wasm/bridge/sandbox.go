@@ -7,7 +7,7 @@ import (
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/scenario"
 	"quorumlab/wasm/internal/convert"
-	"quorumlab/wasm/internal/sandbox"
+	"quorumlab/wasm/internal/explain/sandbox"
 	"quorumlab/wasm/internal/schema"
 )
 

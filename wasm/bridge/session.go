@@ -3,17 +3,17 @@ package bridge
 import (
 	"errors"
 
-	"quorumlab/protocols/causality"
-	"quorumlab/protocols/challenge"
+	"quorumlab/protocols/analysis/causality"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
-	"quorumlab/protocols/roomlog"
+	"quorumlab/protocols/play/challenge"
+	"quorumlab/protocols/play/roomlog"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
-	"quorumlab/wasm/internal/effort"
-	"quorumlab/wasm/internal/sandbox"
+	"quorumlab/wasm/internal/explain/effort"
+	"quorumlab/wasm/internal/explain/sandbox"
+	"quorumlab/wasm/internal/explain/story"
 	"quorumlab/wasm/internal/schema"
-	"quorumlab/wasm/internal/story"
 )
 
 const (

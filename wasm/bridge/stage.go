@@ -3,9 +3,9 @@ package bridge
 import (
 	"quorumlab/protocols/sim"
 	"quorumlab/wasm/internal/convert"
-	"quorumlab/wasm/internal/phrase"
+	"quorumlab/wasm/internal/explain/phrase"
+	"quorumlab/wasm/internal/explain/staged"
 	"quorumlab/wasm/internal/schema"
-	"quorumlab/wasm/internal/staged"
 )
 
 // addStage adds the protocol's scene to a frame, if it has one.

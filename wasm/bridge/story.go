@@ -7,10 +7,10 @@ import (
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
 	"quorumlab/wasm/internal/convert"
-	"quorumlab/wasm/internal/effort"
-	"quorumlab/wasm/internal/sandbox"
+	"quorumlab/wasm/internal/explain/effort"
+	"quorumlab/wasm/internal/explain/sandbox"
+	"quorumlab/wasm/internal/explain/story"
 	"quorumlab/wasm/internal/schema"
-	"quorumlab/wasm/internal/story"
 )
 
 // noEnd is the end of a run that plays on.

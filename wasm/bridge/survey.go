@@ -2,8 +2,8 @@ package bridge
 
 import (
 	"quorumlab/protocols/scenario"
+	"quorumlab/wasm/internal/explain/survey"
 	"quorumlab/wasm/internal/schema"
-	"quorumlab/wasm/internal/survey"
 )
 
 // A surveyOf is a survey, and the starting state that it is about.

@@ -9,7 +9,7 @@ import (
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
 	"quorumlab/wasm/bridge"
-	"quorumlab/wasm/composed"
+	"quorumlab/wasm/bridge/composed"
 )
 
 const orders = `system seed=1 latency=1ms

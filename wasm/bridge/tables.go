@@ -1,7 +1,7 @@
 package bridge
 
 import (
-	"quorumlab/protocols/roomlog"
+	"quorumlab/protocols/play/roomlog"
 	"quorumlab/wasm/internal/schema"
 )
 

@@ -1,8 +1,8 @@
 package bridge
 
 import (
-	"quorumlab/protocols/challenge"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/play/challenge"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
 	"quorumlab/wasm/internal/convert"

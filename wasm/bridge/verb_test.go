@@ -3,8 +3,8 @@ package bridge_test
 import (
 	"testing"
 
-	"quorumlab/protocols/challenge"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/play/challenge"
 	"quorumlab/wasm/bridge"
 )
 

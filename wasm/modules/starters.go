@@ -6,7 +6,7 @@ import (
 	"quorumlab/protocols/engine"
 )
 
-// The starters' names end in "-starter", which is how a page recognizes one (isStarter in web/src/engine/program.ts).
+// The starters' names end in "-starter", which is how a page recognizes one (isStarter in web/src/model/engine/program.ts).
 const (
 	raftStarter   = "raft-starter"
 	commitStarter = "commit-starter"

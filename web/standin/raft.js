@@ -19,7 +19,7 @@ export async function compileRaft(folder) {
   copyFileSync("go.sum", join(folder, "browser.sum"));
   const flags = read("wasm/modules/draft.flags").split(/\r?\n/).filter(Boolean);
   const env = { GOOS: "js", GOARCH: "wasm", CGO_ENABLED: "0", GOFLAGS: "", GOWASM: "", GOEXPERIMENT: "", GOGC: "off", GOMEMLIMIT: "1GiB" };
-  await run("go", ["build", ...flags, `-modfile=${modfile}`, "-o", file, `./wasm/${module}`], { env });
+  await run("go", ["build", ...flags, `-modfile=${modfile}`, "-o", file, `./wasm/cmd/${module}`], { env });
   return statSync(file).size;
 }
 
@@ -52,8 +52,8 @@ export async function bundleElement(folder, size) {
   const shared = { absWorkingDir: resolve("web"), outdir: resolve(folder), bundle: true, define: globals(size), publicPath: "/_standin/" };
   await Promise.all([
     build({ ...shared, entryPoints: ["styles/quorumlab.css"], loader: { ".woff2": "file", ".svg": "file" } }),
-    build({ ...shared, entryPoints: ["src/worker.ts"], alias: { wasm_exec: join(goroot, "lib/wasm/wasm_exec.js") } }),
-    build({ ...shared, entryPoints: ["src/quorum-lab.ts"], format: "esm", loader: { ".css": "text" } }),
+    build({ ...shared, entryPoints: ["src/entry/worker.ts"], alias: { wasm_exec: join(goroot, "lib/wasm/wasm_exec.js") } }),
+    build({ ...shared, entryPoints: ["src/entry/quorum-lab.ts"], format: "esm", loader: { ".css": "text" } }),
   ]);
   // The site preloads its fonts, and skips one that is late. Here all of them are late.
   const styles = join(folder, "quorumlab.css");

@@ -4,11 +4,11 @@ package commitstarter
 
 import (
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/saga"
-	"quorumlab/protocols/tcommit"
-	"quorumlab/protocols/threephase"
-	"quorumlab/protocols/twophase"
-	twophasespec "quorumlab/protocols/twophase-spec"
+	"quorumlab/protocols/models/saga"
+	"quorumlab/protocols/models/tcommit"
+	"quorumlab/protocols/models/threephase"
+	"quorumlab/protocols/models/twophase"
+	twophasespec "quorumlab/protocols/models/twophase-spec"
 )
 
 // Protocols lists the protocols, sorted by name.

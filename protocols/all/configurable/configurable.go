@@ -3,15 +3,15 @@
 package configurable
 
 import (
-	"quorumlab/protocols/copies/replication"
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/members/etcd"
-	"quorumlab/protocols/members/zookeeper"
+	"quorumlab/protocols/models/cassandra"
+	"quorumlab/protocols/models/etcd"
+	"quorumlab/protocols/models/kafka"
+	"quorumlab/protocols/models/rabbitmq"
+	"quorumlab/protocols/models/replication"
+	"quorumlab/protocols/models/transactions"
+	"quorumlab/protocols/models/zookeeper"
 	"quorumlab/protocols/raft"
-	"quorumlab/protocols/services/kafka"
-	"quorumlab/protocols/services/rabbitmq"
-	"quorumlab/protocols/stores/cassandra"
-	"quorumlab/protocols/stores/transactions"
 )
 
 // Protocols lists the protocols, sorted by name.

@@ -4,7 +4,7 @@ package etcd
 
 import (
 	"quorumlab/protocols/all/registry"
-	"quorumlab/protocols/members/etcd"
+	"quorumlab/protocols/models/etcd"
 	"quorumlab/protocols/raft"
 )
 

@@ -3,8 +3,8 @@ package raftstarter
 
 import (
 	"quorumlab/protocols/engine"
+	raftsmall "quorumlab/protocols/models/raft-small"
 	"quorumlab/protocols/raft"
-	raftsmall "quorumlab/protocols/raft-small"
 )
 
 // Protocols lists the protocols, sorted by name.

@@ -37,6 +37,6 @@
 // gesture is refused.
 //
 // A new kind of part needs an entry in palette.go, and a template in catalog.go before the canvas can connect it. The
-// notes about parts that the palette lacks are in server/pages/design_missing.go, and the page is web/src/design.
+// notes about parts that the palette lacks are in server/internal/pages/design_missing.go, and the page is web/src/pages/design.
 // inspect.NewTrial computes the page's verdict, and exercise.Breaks lists the other faults that it tries.
 package edit

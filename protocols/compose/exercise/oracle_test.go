@@ -19,9 +19,9 @@ import (
 	"quorumlab/protocols/compose/internal/plan"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/backlog"
+	"quorumlab/protocols/models/transactions"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
-	"quorumlab/protocols/stores/transactions"
 )
 
 // loads has what the visitors do in a random run, from 5 s on.

@@ -10,8 +10,8 @@ import (
 	"quorumlab/protocols/compose"
 	"quorumlab/protocols/compose/internal/machine"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/models/kafka"
 	"quorumlab/protocols/scenario"
-	"quorumlab/protocols/services/kafka"
 	"quorumlab/protocols/sim"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"quorumlab/protocols/compose/internal/parts"
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/services/kafka"
+	"quorumlab/protocols/models/kafka"
 	"quorumlab/protocols/sim"
 )
 

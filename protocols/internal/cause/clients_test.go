@@ -6,7 +6,7 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/stagetest"
-	singlecopy "quorumlab/protocols/single-copy"
+	singlecopy "quorumlab/protocols/models/single-copy"
 )
 
 // In this sandbox a request takes 100 ms. The faults come at 2.2 s, c2 reads at 2.7 s, and c1 writes at 4 s.

@@ -6,10 +6,10 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/protocols/abd"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/stagetest"
+	"quorumlab/protocols/models/abd"
 	"quorumlab/protocols/sim"
 )
 

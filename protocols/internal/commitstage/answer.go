@@ -1,9 +1,9 @@
 package commitstage
 
 import (
-	"quorumlab/protocols/bank"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/callers"
+	"quorumlab/protocols/kit/bank"
 )
 
 // Why a transaction aborted.

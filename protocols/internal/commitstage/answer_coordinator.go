@@ -3,9 +3,9 @@ package commitstage
 import (
 	"slices"
 
-	"quorumlab/protocols/bank"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/cause"
+	"quorumlab/protocols/kit/bank"
 )
 
 // explainWithoutCoordinator is for a coordinator that is down, paused or cut off, and that no running participant is waiting for.

@@ -3,8 +3,8 @@ package commitstage
 import (
 	"slices"
 
-	"quorumlab/protocols/bank"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/kit/bank"
 )
 
 const committedTwice = "Committed twice"

@@ -3,10 +3,10 @@ package commitstage
 import (
 	"slices"
 
-	"quorumlab/protocols/bank"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/callers"
 	"quorumlab/protocols/internal/cause"
+	"quorumlab/protocols/kit/bank"
 )
 
 // explainOutage reports whether a participant is blocked or transfers cannot commit, and if so says why.

@@ -3,9 +3,9 @@ package commitstage
 import (
 	"slices"
 
-	"quorumlab/protocols/bank"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/cause"
+	"quorumlab/protocols/kit/bank"
 )
 
 // explainRecovery reports whether the trace shows a disturbance that is over, and if so tells the one that ended last.

@@ -3,9 +3,9 @@ package commitstage
 import (
 	"slices"
 
-	"quorumlab/protocols/bank"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/cause"
+	"quorumlab/protocols/kit/bank"
 )
 
 // count fills the scoreboard, once the verdict is known.

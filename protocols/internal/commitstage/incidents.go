@@ -3,9 +3,9 @@ package commitstage
 import (
 	"slices"
 
-	"quorumlab/protocols/bank"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/incident"
+	"quorumlab/protocols/kit/bank"
 )
 
 // Load is the sandboxes' accounts and client, whose payments go back and forth.

@@ -3,8 +3,8 @@ package commitstage
 import (
 	"slices"
 
-	"quorumlab/protocols/bank"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/kit/bank"
 )
 
 // Outcome says how the transactions of a short run ended at the participants, and what the balances total.

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/protocols/bank"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/kit/bank"
 )
 
 // sentenceChars is the room for each of the coordinator's two lines, and noteChars that for the line under a balance.

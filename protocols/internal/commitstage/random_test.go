@@ -4,12 +4,12 @@ import (
 	"strconv"
 	"testing"
 
-	"quorumlab/protocols/bank"
 	"quorumlab/protocols/engine"
 	_ "quorumlab/protocols/enginetest" // for the flags -seeds and -seed
 	"quorumlab/protocols/internal/stagetest"
-	"quorumlab/protocols/threephase"
-	"quorumlab/protocols/twophase"
+	"quorumlab/protocols/kit/bank"
+	"quorumlab/protocols/models/threephase"
+	"quorumlab/protocols/models/twophase"
 )
 
 func TestRandomIncidents(t *testing.T) {

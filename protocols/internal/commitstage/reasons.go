@@ -3,9 +3,9 @@ package commitstage
 import (
 	"slices"
 
-	"quorumlab/protocols/bank"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/cause"
+	"quorumlab/protocols/kit/bank"
 )
 
 func (r *run) lastAction(verb string, id engine.NodeID) engine.Moment {

@@ -3,8 +3,8 @@ package commitstage
 import (
 	"slices"
 
-	"quorumlab/protocols/bank"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/kit/bank"
 )
 
 // written returns the steps that wrote a record of a transaction, whether or not it reached the disk. N is the record's kind.

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/protocols/bank"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/kit/bank"
 )
 
 // isPayment reports whether all accounts but the first change by the same amount.

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/hashring"
+	"quorumlab/protocols/kit/hashring"
 )
 
 // The tiers of a store whose clients talk directly to the ring.

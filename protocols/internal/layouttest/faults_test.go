@@ -35,11 +35,11 @@ func newSample() sample {
 	s.write("protocols/search/a.go")
 	s.write("protocols/wal/a.go", "protocols/engine")
 	s.write("protocols/raft/a.go", "protocols/engine")
-	s.write("protocols/internal/call/a.go", "protocols/wal")
+	s.write("protocols/internal/call/a.go", "protocols/kit/wal")
 	s.write("protocols/saga/a.go", "protocols/internal/call", "protocols/raft")
 	s.write("protocols/saga/a_test.go", "protocols/sim")
 	s.write("protocols/saga/testdata/other/a.go", "server")
-	s.write("protocols/all/a.go", "protocols/saga", "protocols/raft")
+	s.write("protocols/all/a.go", "protocols/models/saga", "protocols/raft")
 	s.write("server/a.go", "protocols/all")
 	s.write("wasm/main/a.go", "protocols/all")
 	s.write("web/onlytests/a_test.go", "server")
@@ -74,22 +74,22 @@ func TestEachLayoutFaultIsReported(t *testing.T) {
 		"server/extra is a new public package":           adding("server/extra"),
 		"server is in " + publicList:                     func(s sample) { delete(s, "server/a.go") },
 		"tools/main is outside the top-level folders":    adding("tools/main"),
-		"has no row for protocols/paxos":                 adding("protocols/paxos"),
+		"has no row for protocols/models/paxos":          adding("protocols/models/paxos"),
 		"protocols/engine has a second row":              editing("[`sim`](sim)", "[`engine`](engine)"),
 		"protocols/gone is not a public package":         editing("[`sim`](sim)", "[`gone`](gone)"),
 		"protocols/sim links to protocols/kernel":        editing("(sim)", "(kernel)"),
 		"protocols/sim has no description":               editing("The kernel", ""),
-		"protocols/saga is in no registry":               func(s sample) { s.write("protocols/all/a.go", "protocols/raft") },
-		"protocols/wal has \"`saga`\"":                   editing("A log |", "A log | `saga` |"),
+		"protocols/models/saga is in no registry":        func(s sample) { s.write("protocols/all/a.go", "protocols/raft") },
+		"protocols/kit/wal has \"`saga`\"":               editing("A log |", "A log | `saga` |"),
 		"the imports say \"`all`\"":                      editing("Raft | `all`", "Raft | `stores`"),
 		"protocols/ may not import server/":              adding("protocols/search", "server"),
 		"wasm/ may not import server/":                   adding("wasm/main", "server"),
 		"server imports protocols/raft: code outside":    adding("server", "protocols/raft"),
 		"sim imports protocols/search: the platform":     adding("protocols/sim", "protocols/search"),
-		"search imports protocols/wal: the platform":     adding("protocols/search", "protocols/wal"),
-		"wal imports protocols/raft: a part":             adding("protocols/wal", "protocols/raft"),
+		"search imports protocols/kit/wal: the platform": adding("protocols/search", "protocols/kit/wal"),
+		"wal imports protocols/raft: a part":             adding("protocols/kit/wal", "protocols/raft"),
 		"raft imports protocols/sim: an engine":          adding("protocols/raft", "protocols/sim"),
-		"raft imports protocols/saga: an engine":         adding("protocols/raft", "protocols/saga"),
+		"raft imports protocols/models/saga: an engine":  adding("protocols/raft", "protocols/models/saga"),
 		"all imports protocols/sim: a registry":          adding("protocols/all", "protocols/sim"),
 		"saga imports protocols/sim through an internal": adding("protocols/internal/call", "protocols/sim"),
 	} {

@@ -19,10 +19,10 @@ var folderImports = map[string][]string{
 
 // platformOrder has the lowest layers of the platform, bottom first, each with its subpackages. All other platform packages
 // form one layer above them.
-var platformOrder = []string{"protocols/engine", "protocols/history", "protocols/sim", "protocols/tracing", "protocols/scenario"}
+var platformOrder = []string{"protocols/engine", "protocols/history", "protocols/sim", "protocols/analysis/tracing", "protocols/scenario"}
 
 // embeddable lists the engines that other engines may import.
-var embeddable = []string{"protocols/raft", "protocols/raft-small", "protocols/members/swim"}
+var embeddable = []string{"protocols/raft", "protocols/models/raft-small", "protocols/models/swim"}
 
 // Imports in test files are not restricted: an engine's tests need the kernel, and the kernel's tests need engines.
 func TestImportsFollowTheLayers(t *testing.T) {

@@ -32,7 +32,7 @@ func TestEveryLinkInTheManualResolves(t *testing.T) {
 func TestBrokenLinksAreReported(t *testing.T) {
 	got := checkLinks(t, fstest.MapFS{
 		"README.md":           {Data: []byte("[a](protocols/docs/a.md#one-two) [b](https://example.com)\n[`c`](gone.go) `[code](example.md)` [d](protocols/docs/a.md#three)")},
-		"protocols/docs/a.md": {Data: []byte("## One, two\n[up](../../README.md) [here](#one-two)")},
+		"protocols/docs/a.md": {Data: []byte("## One, two\n[up](../../../web/docs/contributors/protocols.md) [here](#one-two)")},
 	})
 	want := []string{"README.md:2: broken link to gone.go", "README.md:2: broken link to protocols/docs/a.md#three"}
 	if !slices.Equal(got, want) {

@@ -1,5 +1,5 @@
 // Package layouttest checks the repository's package layout: which packages are public, their exported API, what each may
-// import, the package tables in protocols/README.md, and the manual's links. It parses the source files itself, so Go's test
+// import, the package tables in web/docs/contributors/protocols.md, and the manual's links. It parses the source files itself, so Go's test
 // cache sees every input.
 package layouttest
 

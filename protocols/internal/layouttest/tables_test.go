@@ -9,7 +9,7 @@ import (
 	"testing"
 )
 
-const readme = "protocols/README.md"
+const readme = "web/docs/contributors/protocols.md"
 
 // A kind of package is the README heading under which it is listed.
 type kind string

@@ -1,7 +1,7 @@
 package readback
 
 import (
-	"quorumlab/protocols/bank"
+	"quorumlab/protocols/kit/bank"
 	"quorumlab/protocols/sim"
 )
 

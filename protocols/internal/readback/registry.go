@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/members/fleet"
+	"quorumlab/protocols/kit/fleet"
 	"quorumlab/protocols/sim"
 )
 

@@ -1,6 +1,6 @@
 // Package recording reads, writes and checks the text that packages simtest and maelstrom record of a run of real code.
 //
-// protocols/docs/recordings.md describes the format. A recording is data: reading one never runs code, and [Recording.Check] derives
+// web/docs/users/recordings.md describes the format. A recording is data: reading one never runs code, and [Recording.Check] derives
 // the verdict from its events. WebAssembly modules link this package, so it does not use fmt.
 package recording
 

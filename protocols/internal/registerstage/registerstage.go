@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/register"
+	"quorumlab/protocols/kit/register"
 )
 
 // History names the card with the latest operations.

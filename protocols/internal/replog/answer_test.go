@@ -7,9 +7,9 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/stagetest"
-	multipaxos "quorumlab/protocols/multi-paxos"
+	multipaxos "quorumlab/protocols/models/multi-paxos"
+	raftsmall "quorumlab/protocols/models/raft-small"
 	"quorumlab/protocols/raft"
-	raftsmall "quorumlab/protocols/raft-small"
 	"quorumlab/protocols/sim"
 )
 

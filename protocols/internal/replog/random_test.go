@@ -8,9 +8,9 @@ import (
 	"quorumlab/protocols/engine"
 	_ "quorumlab/protocols/enginetest" // for the flags -seeds and -seed
 	"quorumlab/protocols/internal/stagetest"
-	multipaxos "quorumlab/protocols/multi-paxos"
+	multipaxos "quorumlab/protocols/models/multi-paxos"
+	raftsmall "quorumlab/protocols/models/raft-small"
 	"quorumlab/protocols/raft"
-	raftsmall "quorumlab/protocols/raft-small"
 )
 
 func TestRandomIncidents(t *testing.T) {

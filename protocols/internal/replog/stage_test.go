@@ -6,9 +6,9 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/stagetest"
-	multipaxos "quorumlab/protocols/multi-paxos"
+	multipaxos "quorumlab/protocols/models/multi-paxos"
+	raftsmall "quorumlab/protocols/models/raft-small"
 	"quorumlab/protocols/raft"
-	raftsmall "quorumlab/protocols/raft-small"
 )
 
 const split = `cluster raft server=5 client=2 election-timeout=300ms heartbeat-interval=100ms latency=20ms seed=1

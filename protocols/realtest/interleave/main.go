@@ -1,5 +1,5 @@
 // Command interleave runs random interleavings of transactions on a scratch PostgreSQL 15 server, and records every response. It shares
-// no code with the transactions engine. Package protocols/stores/transactions/internal/recorded describes the format, and replays it.
+// no code with the transactions engine. Package protocols/models/transactions/internal/recorded describes the format, and replays it.
 package main
 
 import (

@@ -11,8 +11,8 @@ import (
 
 	"quorumlab/protocols/compose"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/models/saga"
 	"quorumlab/protocols/raft"
-	"quorumlab/protocols/saga"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/scenario/scenariotest"
 	"quorumlab/protocols/script"

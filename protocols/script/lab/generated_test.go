@@ -27,7 +27,7 @@ func grade(t *testing.T, checks, submission, secret string) (*lab.Lab, *lab.Grad
 
 // example returns the checks that README.md shows.
 func example(t *testing.T) string {
-	return regexp.MustCompile("(?s)```python\n(.*?)```").FindStringSubmatch(read(t, "../README.md"))[1]
+	return regexp.MustCompile("(?s)```python\n(.*?)```").FindStringSubmatch(read(t, "../../../../web/docs/users/writing-labs.md"))[1]
 }
 
 func TestTheExampleCatchesWhatOnlyGeneratedRunsShow(t *testing.T) {

@@ -5,10 +5,10 @@ import (
 	"testing"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/mutex"
-	raftsmall "quorumlab/protocols/raft-small"
-	"quorumlab/protocols/tickets"
-	"quorumlab/protocols/twophase"
+	"quorumlab/protocols/models/mutex"
+	raftsmall "quorumlab/protocols/models/raft-small"
+	"quorumlab/protocols/models/tickets"
+	"quorumlab/protocols/models/twophase"
 )
 
 func TestEachLineSetsOneSearchOption(t *testing.T) {

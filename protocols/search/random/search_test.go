@@ -5,11 +5,11 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/protocols/abd"
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/mutex"
-	singlecopy "quorumlab/protocols/single-copy"
-	"quorumlab/protocols/twophase"
+	"quorumlab/protocols/models/abd"
+	"quorumlab/protocols/models/mutex"
+	singlecopy "quorumlab/protocols/models/single-copy"
+	"quorumlab/protocols/models/twophase"
 )
 
 func search(t *testing.T, p *engine.Protocol, o Options) Result {

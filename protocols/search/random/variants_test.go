@@ -4,13 +4,13 @@ import (
 	"strconv"
 	"testing"
 
-	"quorumlab/protocols/abd"
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/mutex"
+	"quorumlab/protocols/models/abd"
+	"quorumlab/protocols/models/mutex"
+	raftsmall "quorumlab/protocols/models/raft-small"
+	singlecopy "quorumlab/protocols/models/single-copy"
+	"quorumlab/protocols/models/twophase"
 	"quorumlab/protocols/raft"
-	raftsmall "quorumlab/protocols/raft-small"
-	singlecopy "quorumlab/protocols/single-copy"
-	"quorumlab/protocols/twophase"
 )
 
 // with changes a protocol's default parameters.

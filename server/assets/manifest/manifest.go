@@ -46,7 +46,7 @@ type Manifest struct {
 	Sources string `json:"sources,omitempty"`
 	// Quality is the brotli level of the modules, 0 to 11. From QualityRelease up, all other files have the best level.
 	Quality int `json:"quality"`
-	// Plain is set if the modules were built without direct branches; see wasm/README.md.
+	// Plain is set if the modules were built without direct branches; see web/docs/contributors/wasm.md.
 	Plain bool `json:"plain,omitempty"`
 	// Files are sorted by Path.
 	Files []File `json:"files"`

@@ -64,7 +64,7 @@ func bundle(web string, built, apart []output, id string) ([]output, error) {
 	// The worker and what runs before the first paint are classic scripts: the one for every browser's worker, the other
 	// since a module would come too late.
 	classic := api.BuildOptions{
-		EntryPoints: []string{"src/worker.ts", "src/pool-worker.ts", "src/first.ts", "src/element/fold.ts", "src/wrong-path.ts", "src/embed-origin.ts"},
+		EntryPoints: []string{"src/entry/worker.ts", "src/entry/pool-worker.ts", "src/entry/first.ts", "src/assembly/element/fold.ts", "src/entry/wrong-path.ts", "src/entry/embed-origin.ts"},
 		Format:      api.FormatIIFE,
 		Alias:       map[string]string{"wasm_exec": wasmExec},
 		Define:      defines,
@@ -111,13 +111,13 @@ func bundle(web string, built, apart []output, id string) ([]output, error) {
 	}
 	f, _ := find(frame, frameName)
 	defines["__FRAME_URL__"] = strconv.Quote(f.URL())
-	pool, err := esbuild(web, splitting("src/engine/pool.ts", defines))
+	pool, err := esbuild(web, splitting("src/model/engine/pool.ts", defines))
 	if err != nil {
 		return nil, err
 	}
 	f, _ = find(pool, "pool.js")
 	defines["__POOL_URL__"] = strconv.Quote(f.URL())
-	page, err := together(web, "src/element/quorum-lab.ts", splitting("src/quorum-lab.ts", defines))
+	page, err := together(web, "src/assembly/element/quorum-lab.ts", splitting("src/entry/quorum-lab.ts", defines))
 	if err != nil {
 		return nil, err
 	}
@@ -125,39 +125,39 @@ func bundle(web string, built, apart []output, id string) ([]output, error) {
 	if err != nil {
 		return nil, err
 	}
-	interview, err := esbuild(web, splitting("src/interview.ts", defines, "src/practice.ts"))
+	interview, err := esbuild(web, splitting("src/entry/interview.ts", defines, "src/entry/practice.ts"))
 	if err != nil {
 		return nil, err
 	}
-	labs, err := esbuild(web, splitting("src/lab.ts", defines, "src/labs.ts"))
+	labs, err := esbuild(web, splitting("src/entry/lab.ts", defines, "src/entry/labs.ts"))
 	if err != nil {
 		return nil, err
 	}
-	design, err := esbuild(web, splitting("src/design.ts", defines))
+	design, err := esbuild(web, splitting("src/entry/design.ts", defines))
 	if err != nil {
 		return nil, err
 	}
-	roles, err := esbuild(web, splitting("src/roles.ts", defines))
+	roles, err := esbuild(web, splitting("src/entry/roles.ts", defines))
 	if err != nil {
 		return nil, err
 	}
-	results, err := esbuild(web, splitting("src/results.ts", defines, "src/gradebook.ts", "src/desk.ts", "src/student.ts"))
+	results, err := esbuild(web, splitting("src/entry/results.ts", defines, "src/entry/gradebook.ts", "src/entry/desk.ts", "src/entry/student.ts"))
 	if err != nil {
 		return nil, err
 	}
-	assign, err := esbuild(web, splitting("src/assign.ts", nil))
+	assign, err := esbuild(web, splitting("src/entry/assign.ts", nil))
 	if err != nil {
 		return nil, err
 	}
-	finder, err := esbuild(web, splitting("src/find.ts", nil))
+	finder, err := esbuild(web, splitting("src/entry/find.ts", nil))
 	if err != nil {
 		return nil, err
 	}
-	ofMap, err := esbuild(web, splitting("src/map.ts", nil))
+	ofMap, err := esbuild(web, splitting("src/entry/map.ts", nil))
 	if err != nil {
 		return nil, err
 	}
-	begin, err := esbuild(web, splitting("src/page/begin.ts", nil))
+	begin, err := esbuild(web, splitting("src/pages/page/begin.ts", nil))
 	if err != nil {
 		return nil, err
 	}
@@ -178,7 +178,7 @@ func configurable() string { return strconv.Quote(strings.Join(configfile.Protoc
 // lessonPage bundles what a lesson's page loads besides. It shares no file with the element, which other pages would then
 // have to fetch in two steps, and speaks to it only through the DOM.
 func lessonPage(web string, defines map[string]string) ([]output, error) {
-	return together(web, "src/lesson.ts", splitting("src/lesson.ts", defines))
+	return together(web, "src/entry/lesson.ts", splitting("src/entry/lesson.ts", defines))
 }
 
 // splitting bundles a script that loads parts of itself only when they are wanted, with others that share some of them.
@@ -221,7 +221,7 @@ func esbuild(web string, o api.BuildOptions) ([]output, error) {
 	return files, nil
 }
 
-// promised are the oldest browsers in which everything runs. What older ones are told says the same: web/src/words/old-browser.ts.
+// promised are the oldest browsers in which everything runs. What older ones are told says the same: web/src/base/words/old-browser.ts.
 var promised = []api.Engine{{Name: api.EngineSafari, Version: "16.4"}, {Name: api.EngineIOS, Version: "16.4"}, {Name: api.EngineFirefox, Version: "121"}, {Name: api.EngineChrome, Version: "111"}}
 
 // bundled makes files as the site serves them, each under a name that bears its content, and gives them with the bundler's report.

@@ -16,8 +16,8 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"quorumlab/server/accept"
 	"quorumlab/server/assets/manifest"
+	"quorumlab/server/internal/build/accept"
 )
 
 // cacheBytes bounds the cache: brotli at level 11 takes half a minute for a module, so what it made is kept and found again by

@@ -15,14 +15,14 @@ import (
 	"quorumlab/lessons"
 	"quorumlab/protocols"
 	"quorumlab/protocols/all"
-	"quorumlab/protocols/conformance"
+	"quorumlab/protocols/analysis/conformance"
 	"quorumlab/protocols/scenario"
 	"quorumlab/server/assets/manifest"
 	"quorumlab/server/catalog"
-	"quorumlab/server/internal/evidence"
-	"quorumlab/server/internal/home"
-	"quorumlab/server/interview"
+	"quorumlab/server/internal/content/evidence"
+	"quorumlab/server/internal/pages/home"
 	"quorumlab/server/lesson"
+	"quorumlab/server/lesson/interview"
 	"quorumlab/wasm/modules"
 )
 
@@ -100,7 +100,7 @@ func prerender(ctx context.Context, cached *prerenderCache, program []byte, figu
 	return cached.archive(shipped)
 }
 
-// nodeProgram bundles the program with that name in web/src/build.
+// nodeProgram bundles the program with that name in web/src/targets/build.
 func nodeProgram(web, name string) ([]byte, error) {
 	web, err := filepath.Abs(web)
 	if err != nil {
@@ -120,7 +120,7 @@ func nodeProgram(web, name string) ([]byte, error) {
 		return nil, err
 	}
 	program, err := esbuild(web, api.BuildOptions{
-		EntryPoints: []string{"src/build/" + name + ".ts"},
+		EntryPoints: []string{"src/targets/build/" + name + ".ts"},
 		Format:      api.FormatESModule,
 		Platform:    api.PlatformNode,
 		External:    []string{"canvas"},

@@ -14,7 +14,7 @@ const frameName = "engine.html"
 // another build.
 func frame(web string, defines map[string]string) ([]output, error) {
 	scripts, err := esbuild(web, api.BuildOptions{
-		EntryPoints: []string{"src/engine-frame.ts"},
+		EntryPoints: []string{"src/entry/engine-frame.ts"},
 		Format:      api.FormatIIFE,
 		Define:      defines,
 	})

@@ -14,12 +14,12 @@ import (
 // element on other sites. They must parse in any browser, so they target ES5 and the bundler rejects newer syntax.
 // The result also includes the popover polyfill.
 func legacyScripts(web string, page []output) ([]output, error) {
-	popover, err := esbuild(web, api.BuildOptions{EntryPoints: []string{"src/popover.ts"}, Format: api.FormatIIFE})
+	popover, err := esbuild(web, api.BuildOptions{EntryPoints: []string{"src/entry/popover.ts"}, Format: api.FormatIIFE})
 	if err != nil {
 		return nil, err
 	}
 	lacking, err := esbuild(web, api.BuildOptions{
-		EntryPoints: []string{"src/lacking.ts"}, Format: api.FormatIIFE, Target: api.ES5,
+		EntryPoints: []string{"src/entry/lacking.ts"}, Format: api.FormatIIFE, Target: api.ES5,
 		Define: map[string]string{"__POPOVER_URL__": strconv.Quote(popover[0].URL())},
 	})
 	if err != nil {
@@ -38,7 +38,7 @@ func legacyScripts(web string, page []output) ([]output, error) {
 		return nil, err
 	}
 	element, err := esbuild(web, api.BuildOptions{
-		EntryPoints: []string{"src/element.ts"}, Format: api.FormatESModule, Target: api.ES5,
+		EntryPoints: []string{"src/entry/element.ts"}, Format: api.FormatESModule, Target: api.ES5,
 		Supported: map[string]bool{"dynamic-import": true}, // this script is an ES module, so it assumes import()
 		Define:    map[string]string{"__ELEMENT_URLS__": string(list)},
 	})

@@ -15,7 +15,7 @@ import (
 	"strings"
 	"sync"
 
-	"quorumlab/server/licenses"
+	"quorumlab/server/internal/build/licenses"
 	"quorumlab/wasm/modules"
 )
 

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/server/licenses"
+	"quorumlab/server/internal/build/licenses"
 )
 
 // folder writes files and returns where they are.

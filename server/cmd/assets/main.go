@@ -22,7 +22,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"quorumlab/server/assets/manifest"
-	"quorumlab/server/licenses"
+	"quorumlab/server/internal/build/licenses"
 	"quorumlab/wasm/bridge"
 	"quorumlab/wasm/modules"
 )

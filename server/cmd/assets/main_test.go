@@ -18,7 +18,7 @@ import (
 	"github.com/andybalholm/brotli"
 
 	"quorumlab/server/assets/manifest"
-	"quorumlab/server/internal/picturezip"
+	"quorumlab/server/internal/build/picturezip"
 )
 
 func text(n int) []byte { return bytes.Repeat([]byte("a quorum of three of five "), n) }

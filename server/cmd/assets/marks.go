@@ -16,7 +16,7 @@ func marks(web string) (output, error) {
 		return output{}, err
 	}
 	program, err := esbuild(web, api.BuildOptions{
-		EntryPoints: []string{"src/build/marks.ts"},
+		EntryPoints: []string{"src/targets/build/marks.ts"},
 		Format:      api.FormatESModule,
 		Platform:    api.PlatformNode,
 		// What linkedom would draw canvases with, which nothing here does; it does without.

@@ -14,7 +14,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"quorumlab/server/assets/manifest"
-	"quorumlab/server/internal/devserver"
+	"quorumlab/server/internal/build/devserver"
 	"quorumlab/wasm/modules"
 )
 

@@ -11,7 +11,7 @@ import (
 	"quorumlab/protocols/all"
 	"quorumlab/server/assets/manifest"
 	"quorumlab/server/catalog"
-	"quorumlab/server/licenses"
+	"quorumlab/server/internal/build/licenses"
 )
 
 // packageJSON returns the contents of package.json. Its license is npm's term for none, because the repository has none.

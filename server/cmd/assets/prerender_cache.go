@@ -15,7 +15,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/server/internal/picturezip"
+	"quorumlab/server/internal/build/picturezip"
 )
 
 // A prerenderCache keeps prerendered figures between builds, because rendering them all takes minutes. Each is stored compressed,

@@ -19,7 +19,7 @@ import (
 	"quorumlab/protocols/all"
 	"quorumlab/protocols/all/registry"
 	"quorumlab/wasm/bridge"
-	"quorumlab/wasm/composed"
+	"quorumlab/wasm/bridge/composed"
 )
 
 // maxRenderWorkers limits the number of Node processes that render at once.
@@ -77,7 +77,7 @@ func render(ctx context.Context, program []byte, figures []wanted) (pictures map
 	return pictures, json.Unmarshal(data, &pictures)
 }
 
-// runWithEngines runs a command and serves the engine requests that it writes to stdout; see web/src/build/engines.ts.
+// runWithEngines runs a command and serves the engine requests that it writes to stdout; see web/src/targets/build/engines.ts.
 func runWithEngines(cmd *exec.Cmd) error {
 	var stderr bytes.Buffer
 	cmd.Stderr = &stderr

@@ -6,7 +6,7 @@ import (
 
 	"quorumlab/protocols"
 	"quorumlab/protocols/all"
-	"quorumlab/protocols/conformance"
+	"quorumlab/protocols/analysis/conformance"
 	"quorumlab/server/catalog"
 )
 

@@ -15,7 +15,7 @@ import (
 	"github.com/evanw/esbuild/pkg/api"
 
 	"quorumlab/server/catalog"
-	"quorumlab/server/internal/devserver"
+	"quorumlab/server/internal/build/devserver"
 	"quorumlab/wasm/modules"
 )
 
@@ -78,7 +78,7 @@ func reloadScript(web string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	script, _, err := inlined(web, ".js", api.BuildOptions{EntryPoints: []string{"src/reload.ts"}, Format: api.FormatIIFE})
+	script, _, err := inlined(web, ".js", api.BuildOptions{EntryPoints: []string{"src/entry/reload.ts"}, Format: api.FormatIIFE})
 	return []byte(script), err
 }
 

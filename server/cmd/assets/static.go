@@ -14,7 +14,7 @@ import (
 )
 
 // searchPackage is the source of the site search's module.
-const searchPackage = "./server/internal/sitesearch/module"
+const searchPackage = "./server/internal/content/sitesearch/module"
 
 // staticFiles builds what only exported pages load, in place of the server: the script that reads a URL's query, and the site search.
 func staticFiles(ctx context.Context, web string) ([]output, error) {
@@ -31,7 +31,7 @@ func staticFiles(ctx context.Context, web string) ([]output, error) {
 		return nil, err
 	}
 	worker, err := esbuild(web, api.BuildOptions{
-		EntryPoints: []string{"src/search-worker.ts"},
+		EntryPoints: []string{"src/entry/search-worker.ts"},
 		Format:      api.FormatIIFE,
 		Alias:       map[string]string{"wasm_exec": wasmExec},
 		Define:      map[string]string{"__SEARCH_URL__": strconv.Quote(module.URL())},
@@ -41,7 +41,7 @@ func staticFiles(ctx context.Context, web string) ([]output, error) {
 	}
 	entry, _ := find(worker, "search-worker.js")
 	script, err := esbuild(web, api.BuildOptions{
-		EntryPoints: []string{"src/static.ts"},
+		EntryPoints: []string{"src/entry/static.ts"},
 		Format:      api.FormatIIFE, // a module would run after the first paint
 		Define:      map[string]string{"__SEARCH_WORKER_URL__": strconv.Quote(entry.URL())},
 	})

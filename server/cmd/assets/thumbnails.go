@@ -12,11 +12,11 @@ import (
 	"quorumlab/protocols/all"
 	"quorumlab/protocols/scenario"
 	"quorumlab/server/catalog"
+	"quorumlab/server/internal/content/shelf"
 	"quorumlab/server/lesson"
-	"quorumlab/server/shelf"
 )
 
-// thumbnails draws the pictures on the galleries' cards, with web/src/build/thumbnails.ts. The result is a zip file with one entry for
+// thumbnails draws the pictures on the galleries' cards, with web/src/targets/build/thumbnails.ts. The result is a zip file with one entry for
 // each: its SVG, as a JSON string.
 func thumbnails(ctx context.Context, o options, built []output) (output, error) {
 	ofLessons, err := lessonThumbnails()

@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"quorumlab/server/cluster"
+	"quorumlab/server/servertest/cluster"
 )
 
 // targetRelease is the release against which the goals of comparisons are set.

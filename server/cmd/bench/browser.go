@@ -33,7 +33,7 @@ type browser struct {
 
 // start runs the project's browser finder as a command, because server/ may not import web/.
 func (b *browser) start() error {
-	finder := exec.Command("go", "run", "./web/internal/findbrowser")
+	finder := exec.Command("go", "run", "./web/tests/internal/findbrowser")
 	finder.Stderr = os.Stderr
 	path, err := finder.Output()
 	if err != nil {

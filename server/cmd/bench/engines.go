@@ -54,7 +54,7 @@ func (t *goTests) python() ([]result, error) {
 		}
 		ratios = append(ratios, m.get("MutexSearch/python ns/op")/m.get("MutexSearch/go ns/op"))
 	}
-	class, err := t.native("server/program", "Grade100Submissions")
+	class, err := t.native("server/internal/program", "Grade100Submissions")
 	return []result{
 		{name: "Exhaustive search of the mutex: time in Python ÷ in Go", value: median(ratios, func(r float64) float64 { return r }),
 			goal: 2.5, gate: noisyGate},
@@ -65,7 +65,7 @@ func (t *goTests) python() ([]result, error) {
 
 func (t *goTests) seeds() ([]result, error) {
 	env := []string{"GODEBUG=madvdontneed=0", "GOGC=400"} // the command line sets GOGC for many runs
-	m, err := t.run(goRun{pkg: "wasm/trials", benchmarks: []string{"TwoHundredSeeds"}, env: env})
+	m, err := t.run(goRun{pkg: "wasm/internal/trials", benchmarks: []string{"TwoHundredSeeds"}, env: env})
 	return []result{
 		{name: "200 seeds of 10 s at 500 requests/s, natively", value: m.get("TwoHundredSeeds 200-seeds-s"), unit: "s"},
 	}, err

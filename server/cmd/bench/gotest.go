@@ -64,7 +64,7 @@ func (t *goTests) native(pkg string, benchmarks ...string) (metrics, error) {
 	return t.run(goRun{pkg: pkg, benchmarks: benchmarks, env: []string{"GODEBUG=madvdontneed=0"}})
 }
 
-const browserTests = "web/browsertest"
+const browserTests = "web/tests/browsertest"
 
 // inBrowser runs benchmarks that serve the built site and drive it in Chromium.
 func (t *goTests) inBrowser(benchmarks ...string) (metrics, error) {

@@ -15,8 +15,8 @@ import (
 
 	"github.com/gorilla/websocket"
 
-	"quorumlab/server/guest"
-	"quorumlab/server/wire"
+	"quorumlab/server/rooms/guest"
+	"quorumlab/server/rooms/wire"
 )
 
 // What limits count by is the address. Here each client has one of its own, so that none has to be raised.

@@ -18,9 +18,9 @@ import (
 	"github.com/gorilla/websocket"
 
 	"quorumlab/protocols/all"
-	"quorumlab/server/cluster"
-	"quorumlab/server/journal"
 	"quorumlab/server/rooms"
+	"quorumlab/server/rooms/journal"
+	"quorumlab/server/servertest/cluster"
 )
 
 // What a server has used so far.

@@ -7,7 +7,7 @@ import (
 
 	"quorumlab/lessons"
 	"quorumlab/server/assets"
-	"quorumlab/server/internal/labs"
+	"quorumlab/server/internal/content/labs"
 	"quorumlab/wasm/modules"
 )
 

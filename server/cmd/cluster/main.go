@@ -17,7 +17,7 @@ import (
 	"syscall"
 	"time"
 
-	"quorumlab/server/cluster"
+	"quorumlab/server/servertest/cluster"
 )
 
 func main() {

@@ -17,8 +17,8 @@ import (
 	"strings"
 
 	"quorumlab/server/assets"
-	"quorumlab/server/internal/version"
-	"quorumlab/server/licenses"
+	"quorumlab/server/internal/build/licenses"
+	"quorumlab/server/internal/build/version"
 )
 
 // platforms are the supported platforms. All of them are built by default.

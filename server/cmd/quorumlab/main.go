@@ -2,6 +2,6 @@
 // on the command line. `quorumlab --help` is its manual.
 package main
 
-import "quorumlab/server/program"
+import "quorumlab/server/internal/program"
 
 func main() { program.New().Execute() }

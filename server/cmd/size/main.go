@@ -44,7 +44,7 @@ func run(w io.Writer, m *manifest.Manifest, o options) error {
 	measured := downloads(m)
 	if o.record {
 		if m.Plain {
-			return errors.New("cannot record the sizes of plain modules; wasm/README.md says which builds have direct branches")
+			return errors.New("cannot record the sizes of plain modules; web/docs/contributors/wasm.md says which builds have direct branches")
 		}
 		if err := record(o.file, o.goVersion, measured); err != nil {
 			return err

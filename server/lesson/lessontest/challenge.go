@@ -5,8 +5,8 @@ import (
 	"errors"
 	"fmt"
 
-	"quorumlab/protocols/challenge"
-	"quorumlab/protocols/challenge/challengetest"
+	"quorumlab/protocols/play/challenge"
+	"quorumlab/protocols/play/challenge/challengetest"
 	"quorumlab/protocols/scenario"
 	"quorumlab/server/lesson"
 )

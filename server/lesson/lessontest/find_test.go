@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/twophase"
+	"quorumlab/protocols/models/twophase"
 	"quorumlab/server/lesson"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"quorumlab/server/internal/glossary"
+	"quorumlab/server/internal/content/glossary"
 	"quorumlab/server/lesson"
 )
 

@@ -4,7 +4,7 @@ import (
 	"path"
 	"strings"
 
-	"quorumlab/protocols/challenge/proof"
+	"quorumlab/protocols/play/challenge/proof"
 	"quorumlab/server/lesson"
 )
 

@@ -47,7 +47,7 @@ func counterNames(p *engine.Protocol, snapshot *engine.Snapshot) []string {
 	return names
 }
 
-// stageNames are the names that hide accepts. They must match web/src/layouts/trim-stage.ts.
+// stageNames are the names that hide accepts. They must match web/src/assembly/layouts/trim-stage.ts.
 type stageNames struct {
 	plain     []string
 	qualified []string // "CARD/NAME"

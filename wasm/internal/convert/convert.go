@@ -2,9 +2,9 @@
 package convert
 
 import (
-	"quorumlab/protocols/challenge"
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/roomlog"
+	"quorumlab/protocols/play/challenge"
+	"quorumlab/protocols/play/roomlog"
 	"quorumlab/protocols/sim"
 	"quorumlab/wasm/internal/schema"
 )

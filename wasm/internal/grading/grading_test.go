@@ -8,7 +8,7 @@ import (
 
 	"quorumlab/protocols/script"
 	"quorumlab/wasm/bridge"
-	"quorumlab/wasm/findings"
+	"quorumlab/wasm/internal/findings"
 	"quorumlab/wasm/internal/grading"
 )
 

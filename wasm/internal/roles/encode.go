@@ -2,7 +2,7 @@ package roles
 
 import (
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/roleplay"
+	"quorumlab/protocols/play/roleplay"
 	"quorumlab/wasm/internal/schema"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
-	"quorumlab/protocols/roleplay"
+	"quorumlab/protocols/play/roleplay"
 	"quorumlab/wasm/bridge"
 	"quorumlab/wasm/internal/schema"
 )

@@ -42,7 +42,7 @@ type CostsResponse struct {
 	Costs Costs `json:"costs"`
 }
 
-// Costs are as in package protocols/cost. The last three are absent if the protocol has no such thing.
+// Costs are as in package protocols/analysis/cost. The last three are absent if the protocol has no such thing.
 type Costs struct {
 	Messages   int              `json:"messages"`
 	Bytes      int64            `json:"bytes"`

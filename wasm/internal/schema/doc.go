@@ -1,6 +1,6 @@
 // Package schema describes every request that a page can send to a WebAssembly module, and every response. From it, make generate
-// writes the Go encoders and dispatchers (generated.go) and the TypeScript types (web/src/bridge/schema.ts), with these comments.
-// wasm/README.md shows how to add a request.
+// writes the Go encoders and dispatchers (generated.go) and the TypeScript types (web/src/base/bridge/schema.ts), with these comments.
+// web/docs/contributors/wasm.md shows how to add a request.
 //
 // # Requests
 //

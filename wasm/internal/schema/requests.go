@@ -88,7 +88,7 @@ type SessionRequests interface {
 	Text(*Request) (*TextResponse, error)
 	// opening S K T [plays]: the run up to event K and time T, to open a room with. With plays, the whole branch.
 	Opening(*Request) (*Opening, error)
-	// export S FORMAT [from=T] [to=T] [start=N] [no-heartbeats]: the run so far in a format of package protocols/export. N is the Unix
+	// export S FORMAT [from=T] [to=T] [start=N] [no-heartbeats]: the run so far in a format of package protocols/analysis/export. N is the Unix
 	// time in µs at which otlp begins. It has no budget. An empty range is an error.
 	Export(*Request) (*Exported, error)
 
@@ -125,7 +125,7 @@ type SessionRequests interface {
 	Hash(*Request) (*RunHash, error)
 }
 
-// RoomRequests fold a shared room's log. Package protocols/roomlog defines the entries. Any module can fold any room.
+// RoomRequests fold a shared room's log. Package protocols/play/roomlog defines the entries. Any module can fold any room.
 type RoomRequests interface {
 	// room R: starts a room without entries.
 	Room(*Request) (*Empty, error)

@@ -2,7 +2,7 @@ package schema
 
 import "quorumlab/protocols/engine"
 
-// RoleRequests are those of "Play a node", which the module core handles. Each is self-contained. Package protocols/roleplay defines
+// RoleRequests are those of "Play a node", which the module core handles. Each is self-contained. Package protocols/play/roleplay defines
 // what the responses mean.
 type RoleRequests interface {
 	// roleplay PROTOCOL: its seats and rounds.

@@ -1,2 +1,2 @@
-// Package serve connects a WebAssembly module to the worker that runs it, web/src/worker.ts.
+// Package serve connects a WebAssembly module to the worker that runs it, web/src/entry/worker.ts.
 package serve

@@ -1,19 +1,19 @@
 // Bulk traffic in a figure: streams between nodes, bars on the space-time diagram, and charts below it. Zoomed in far enough, it shows
 // individual messages again. Few runs have bulk traffic, so this is loaded on demand.
 
-import { h } from "../dom/dom";
-import { placeOn } from "../dom/coordinates";
-import { CrowdLayer, CrowdStacks } from "../draw/crowds";
-import { shapeOf } from "../draw/ink";
-import { trafficPath, TrafficLayer, Streams } from "../draw/bulk-traffic";
-import type { Layer } from "../draw/over";
-import { around, type Box } from "../draw/room";
-import { make } from "../draw/svg";
-import { IndividualEvents, Sums } from "../engine/bulk-traffic";
-import { Rates } from "../engine/rates";
-import type { Session } from "../engine/session";
-import { Words } from "../words/bulk-traffic";
-import * as Say from "../words/bulk-traffic";
+import { h } from "../base/dom/dom";
+import { placeOn } from "../base/dom/coordinates";
+import { CrowdLayer, CrowdStacks } from "../drawing/draw/crowds";
+import { shapeOf } from "../drawing/draw/ink";
+import { trafficPath, TrafficLayer, Streams } from "../drawing/draw/bulk-traffic";
+import type { Layer } from "../drawing/draw/over";
+import { around, type Box } from "../drawing/draw/room";
+import { make } from "../drawing/draw/svg";
+import { IndividualEvents, Sums } from "../model/engine/bulk-traffic";
+import { Rates } from "../model/engine/rates";
+import type { Session } from "../model/engine/session";
+import { Words } from "../base/words/bulk-traffic";
+import * as Say from "../base/words/bulk-traffic";
 import type { Cluster } from "./cluster";
 import { Crowds } from "./crowds";
 import { Curves } from "./curves";
@@ -21,7 +21,7 @@ import { CrowdGrid } from "./crowd-grid";
 import type { Opening } from "./features";
 import { LessonCharts } from "./lesson-charts";
 import type { SpaceTime } from "./spacetime";
-import type { Hands, Part, View } from "../view/view";
+import type { Hands, Part, View } from "../model/view/view";
 
 /** The upper limit of the initial time window, in µs. */
 const maxInitialWindow = 10_000_000;

@@ -2,21 +2,21 @@
 // checks whether that order explains every result. It appears under the space-time diagram, on the same time axis, or alone for the whole
 // run.
 
-import type { Frame, Linearization } from "../bridge/schema";
-import { fill, h } from "../dom/dom";
-import { LazyStyles } from "../dom/lazy-styles";
-import { Width } from "../dom/width";
-import { CallsView } from "../draw/calls";
-import { icon } from "../draw/index";
-import { callsBy, type Call } from "../engine/calls";
-import { ended, prose } from "../engine/sentences";
-import type { Session } from "../engine/session";
-import { moment } from "../engine/time";
-import { Words } from "../words/call-order";
-import * as Say from "../words/call-order";
+import type { Frame, Linearization } from "../base/bridge/schema";
+import { fill, h } from "../base/dom/dom";
+import { LazyStyles } from "../base/dom/lazy-styles";
+import { Width } from "../base/dom/width";
+import { CallsView } from "../drawing/draw/calls";
+import { icon } from "../drawing/draw/index";
+import { callsBy, type Call } from "../model/engine/calls";
+import { ended, prose } from "../model/engine/sentences";
+import type { Session } from "../model/engine/session";
+import { moment } from "../model/engine/time";
+import { Words } from "../base/words/call-order";
+import * as Say from "../base/words/call-order";
 import { PinDrag } from "./pin-drag";
 import { Pins, type Pinned } from "./pins";
-import type { Part, View } from "../view/view";
+import type { Part, View } from "../model/view/view";
 import css from "../../styles/calls.css";
 
 const styles = new LazyStyles(css);

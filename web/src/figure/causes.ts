@@ -1,6 +1,6 @@
 // The highlighted event, with its causes and consequences.
 
-import type { RunModel } from "../engine/run";
+import type { RunModel } from "../model/engine/run";
 
 export class Causes {
   /** The highlighted event, if any. */

@@ -1,13 +1,13 @@
 // The checks panel: invariants and the scenario's expectations, each with its status and the values behind it.
 
-import type { Harm, Invariant } from "../bridge/schema";
-import { fill, h, setAttr, setText } from "../dom/dom";
-import { icon } from "../draw/index";
-import { prose } from "../engine/sentences";
-import { moment } from "../engine/time";
-import type { Hands, Part, View } from "../view/view";
-import { Words } from "../words/player";
-import * as Say from "../words/player";
+import type { Harm, Invariant } from "../base/bridge/schema";
+import { fill, h, setAttr, setText } from "../base/dom/dom";
+import { icon } from "../drawing/draw/index";
+import { prose } from "../model/engine/sentences";
+import { moment } from "../model/engine/time";
+import type { Hands, Part, View } from "../model/view/view";
+import { Words } from "../base/words/player";
+import * as Say from "../base/words/player";
 
 interface Check {
   ok: boolean;

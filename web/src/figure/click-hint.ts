@@ -1,8 +1,8 @@
 // The hint at the right of the stage's legend row. It gives way to a legend that needs its place.
 
-import { h } from "../dom/dom";
-import { Words } from "../words/whole-player";
-import type { Part, View } from "../view/view";
+import { h } from "../base/dom/dom";
+import { Words } from "../base/words/whole-player";
+import type { Part, View } from "../model/view/view";
 
 export class ClickHint implements Part {
   readonly element = h("p", { class: "hint" }, Words.clickHint);

@@ -1,9 +1,9 @@
 // The selector for logical clocks on a space-time diagram. The code that draws them is loaded on first use.
 
-import { fill, h } from "../dom/dom";
-import { LazyStyles } from "../dom/lazy-styles";
+import { fill, h } from "../base/dom/dom";
+import { LazyStyles } from "../base/dom/lazy-styles";
 import type { Clocks } from "./clocks";
-import { Words } from "../words/clock-choice";
+import { Words } from "../base/words/clock-choice";
 import css from "../../styles/clocks.css";
 
 const styles = new LazyStyles(css);

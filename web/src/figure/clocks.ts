@@ -1,14 +1,14 @@
 // Logical clocks on the events of a space-time diagram, and the happened-before relation between two selected events.
 
-import type { RunEvent } from "../bridge/schema";
-import { fill, h } from "../dom/dom";
-import { ClockMarks } from "../draw/clock-marks";
-import { icon } from "../draw/index";
-import type { SpaceTimeData } from "../view/scene";
-import { moment } from "../engine/time";
-import type { View } from "../view/view";
-import * as Say from "../words/clocks";
-import { Words } from "../words/clocks";
+import type { RunEvent } from "../base/bridge/schema";
+import { fill, h } from "../base/dom/dom";
+import { ClockMarks } from "../drawing/draw/clock-marks";
+import { icon } from "../drawing/draw/index";
+import type { SpaceTimeData } from "../model/view/scene";
+import { moment } from "../model/engine/time";
+import type { View } from "../model/view/view";
+import * as Say from "../base/words/clocks";
+import { Words } from "../base/words/clocks";
 
 /** Two selected events, the earlier one first, and the causal chain between them. The chain is empty if they are concurrent. */
 interface Pair {

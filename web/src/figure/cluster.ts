@@ -1,23 +1,23 @@
 // The cluster diagram, with a single tab stop from which the keyboard moves through nodes, messages and links. Screen readers get the same
 // items as a list; the SVG is hidden from them.
 
-import type { NodeFrame } from "../bridge/schema";
-import { h, newId, setAttr, setText } from "../dom/dom";
-import { placeInWindow, placeOn } from "../dom/coordinates";
-import type { Ref } from "../view/scene";
-import { Picture } from "../picture/picture";
-import { labelOf } from "../draw/index";
-import type { Stream, Flying } from "../engine/run-items";
-import { staged } from "../picture/renderers";
+import type { NodeFrame } from "../base/bridge/schema";
+import { h, newId, setAttr, setText } from "../base/dom/dom";
+import { placeInWindow, placeOn } from "../base/dom/coordinates";
+import type { Ref } from "../model/view/scene";
+import { Picture } from "../drawing/picture/picture";
+import { labelOf } from "../drawing/draw/index";
+import type { Stream, Flying } from "../model/engine/run-items";
+import { staged } from "../drawing/picture/renderers";
 import { describeLinks } from "./link-list";
 import { withTrails } from "./trails";
-import { isSystem } from "../engine/program";
-import { span } from "../engine/time";
-import { hasFlag, nodeFrame, sameRef, type Hands, type Part, type View } from "../view/view";
-import { Width } from "../dom/width";
+import { isSystem } from "../model/engine/program";
+import { span } from "../model/engine/time";
+import { hasFlag, nodeFrame, sameRef, type Hands, type Part, type View } from "../model/view/view";
+import { Width } from "../base/dom/width";
 import type { Surface } from "./surface";
-import { Words } from "../words/player";
-import * as Say from "../words/player";
+import { Words } from "../base/words/player";
+import * as Say from "../base/words/player";
 
 /** The minimum time between updates of the screen reader's list during playback, in ms. */
 const listIntervalMs = 1000;

@@ -1,11 +1,11 @@
 // The text of a figure's run: its scenario, after its Python program if it has one. It follows the reader's settings and incidents.
 
-import { fill, h } from "../dom/dom";
-import { cutProgram } from "../engine/program";
-import { Words } from "../words/embed";
+import { fill, h } from "../base/dom/dom";
+import { cutProgram } from "../model/engine/program";
+import { Words } from "../base/words/embed";
 import { excerptOf, isLong } from "./excerpt";
 import { highlight } from "./highlight";
-import type { Part, View } from "../view/view";
+import type { Part, View } from "../model/view/view";
 
 export class Code implements Part {
   readonly #title = h("summary", {}, Words.scenario);

@@ -1,15 +1,15 @@
 // The consistency models that the run meets so far, from the strongest to the weakest, with a witness for each violation.
 
-import type { Frame, ModelReport } from "../bridge/schema";
-import { fill, h } from "../dom/dom";
-import { LazyStyles } from "../dom/lazy-styles";
-import { icon } from "../draw/index";
-import { ended, prose } from "../engine/sentences";
-import type { Session } from "../engine/session";
-import { moment } from "../engine/time";
-import { callOf } from "../words/call-order";
-import { asOf, models, Words } from "../words/consistency";
-import type { Hands, Part, View } from "../view/view";
+import type { Frame, ModelReport } from "../base/bridge/schema";
+import { fill, h } from "../base/dom/dom";
+import { LazyStyles } from "../base/dom/lazy-styles";
+import { icon } from "../drawing/draw/index";
+import { ended, prose } from "../model/engine/sentences";
+import type { Session } from "../model/engine/session";
+import { moment } from "../model/engine/time";
+import { callOf } from "../base/words/call-order";
+import { asOf, models, Words } from "../base/words/consistency";
+import type { Hands, Part, View } from "../model/view/view";
 import css from "../../styles/consistency.css";
 
 const styles = new LazyStyles(css);

@@ -1,12 +1,12 @@
 // The grid under the cluster diagram that shows a large expanded crowd. Each member can be selected and acted on.
 
-import type { NodeFrame } from "../bridge/schema";
-import { h, newId, setAttr, setText } from "../dom/dom";
-import { placeInWindow, placeOn } from "../dom/coordinates";
-import { Width } from "../dom/width";
-import { CrowdGridView } from "../draw/crowd-grid";
+import type { NodeFrame } from "../base/bridge/schema";
+import { h, newId, setAttr, setText } from "../base/dom/dom";
+import { placeInWindow, placeOn } from "../base/dom/coordinates";
+import { Width } from "../base/dom/width";
+import { CrowdGridView } from "../drawing/draw/crowd-grid";
 import { nodeText } from "./cluster";
-import type { Hands, View } from "../view/view";
+import type { Hands, View } from "../model/view/view";
 
 export class CrowdGrid {
   readonly #svg = document.createElementNS("http://www.w3.org/2000/svg", "svg");

@@ -1,14 +1,14 @@
 // Crowds: roles with many nodes. A crowd is drawn as a single node with a count per status until the reader expands it. If it is too large
 // for the diagram, it stays collapsed there and its members appear in a grid below.
 
-import type { NodeFrame, RoleDecl, RunEvent } from "../bridge/schema";
-import { h, setText } from "../dom/dom";
-import { labelOf } from "../draw/index";
-import type { Flying } from "../engine/run-items";
-import type { Message } from "../engine/message-path";
-import { RunModel } from "../engine/run";
-import * as Say from "../words/bulk-traffic";
-import type { View } from "../view/view";
+import type { NodeFrame, RoleDecl, RunEvent } from "../base/bridge/schema";
+import { h, setText } from "../base/dom/dom";
+import { labelOf } from "../drawing/draw/index";
+import type { Flying } from "../model/engine/run-items";
+import type { Message } from "../model/engine/message-path";
+import { RunModel } from "../model/engine/run";
+import * as Say from "../base/words/bulk-traffic";
+import type { View } from "../model/view/view";
 
 /** The members of each collapsed crowd, by the crowd's ID. */
 export type Members = ReadonlyMap<string, readonly string[]>;

@@ -1,7 +1,7 @@
 // The run that a figure shows, and where it comes from. The opener replaces it, and everything else only reads it.
 
-import type { Session } from "../engine/session";
-import type { Player } from "../playback/player";
+import type { Session } from "../model/engine/session";
+import type { Player } from "../model/playback/player";
 import { Alone, type Executor, type ExecutorHost } from "./executor";
 import type { FigureOptions } from "./options";
 

@@ -1,15 +1,15 @@
 // Metrics charts under the space-time diagram, on the same time axis. The engine computes them from client responses, and they are
 // refetched as the run grows.
 
-import type { Panel, PanelRow } from "../bridge/schema";
-import { fill, h } from "../dom/dom";
-import { LazyStyles } from "../dom/lazy-styles";
-import { CurvesView } from "../draw/curves";
-import { wellOf } from "../draw/spacetime";
-import type { Session } from "../engine/session";
-import * as Say from "../words/bulk-traffic";
-import { Words } from "../words/bulk-traffic";
-import type { View } from "../view/view";
+import type { Panel, PanelRow } from "../base/bridge/schema";
+import { fill, h } from "../base/dom/dom";
+import { LazyStyles } from "../base/dom/lazy-styles";
+import { CurvesView } from "../drawing/draw/curves";
+import { wellOf } from "../drawing/draw/spacetime";
+import type { Session } from "../model/engine/session";
+import * as Say from "../base/words/bulk-traffic";
+import { Words } from "../base/words/bulk-traffic";
+import type { View } from "../model/view/view";
 import css from "../../styles/masses.css";
 
 const styles = new LazyStyles(css);

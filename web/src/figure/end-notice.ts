@@ -1,8 +1,8 @@
 // The notice of a violation or of the end of the run, with suggested next steps.
 
-import { ended as sentenceOf } from "../engine/sentences";
-import type { Hands, View } from "../view/view";
-import { Words } from "../words/player";
+import { ended as sentenceOf } from "../model/engine/sentences";
+import type { Hands, View } from "../model/view/view";
+import { Words } from "../base/words/player";
 import type { Notice } from "./notice";
 import type { FigureOptions } from "./options";
 import { violationText } from "./violation";

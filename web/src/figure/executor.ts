@@ -1,14 +1,14 @@
 // An Executor carries out the user's commands on a run and its playhead. Alone handles a run that is not shared. In a room,
 // room/hands.ts applies them to everyone's run instead.
 
-import { Refused } from "../engine/failures";
-import type { Session } from "../engine/session";
+import { Refused } from "../model/engine/failures";
+import type { Session } from "../model/engine/session";
 import type { Notice } from "./notice";
-import { speedMax, speedMin, type Player } from "../playback/player";
-import { hasFlag, type Author, type Hands, type View } from "../view/view";
-import type { PacedStory } from "../view/paced";
-import { Words } from "../words/player";
-import * as Say from "../words/player";
+import { speedMax, speedMin, type Player } from "../model/playback/player";
+import { hasFlag, type Author, type Hands, type View } from "../model/view/view";
+import type { PacedStory } from "../model/view/paced";
+import { Words } from "../base/words/player";
+import * as Say from "../base/words/player";
 
 export interface Executor extends Pick<Hands, "step" | "back" | "toggle" | "seek" | "show" | "speed" | "act" | "until" | "fork" | "switchTo" | "rename" | "prune"> {
   /** The events that this user's actions caused in the current branch. */

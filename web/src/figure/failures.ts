@@ -1,8 +1,8 @@
 // Tells the reader that a figure has failed, and what to try.
 
-import { Barred, Refused, Unreachable } from "../engine/failures";
-import * as Say from "../words/player";
-import { Words } from "../words/player";
+import { Barred, Refused, Unreachable } from "../model/engine/failures";
+import * as Say from "../base/words/player";
+import { Words } from "../base/words/player";
 import type { ShownRun } from "./current-run";
 import type { Notice, NoticeAction } from "./notice";
 import type { FigureOptions } from "./options";

@@ -1,12 +1,12 @@
 // How features plug into a figure. The figure calls these interfaces and imports no feature. Whoever creates a figure
 // supplies them: see element/features.ts.
 
-import type { Frame } from "../bridge/schema";
-import type { Refused } from "../engine/failures";
-import type { Session } from "../engine/session";
-import type { Player } from "../playback/player";
-import type { Ref } from "../view/scene";
-import type { Part, SheetName, Spot, View } from "../view/view";
+import type { Frame } from "../base/bridge/schema";
+import type { Refused } from "../model/engine/failures";
+import type { Session } from "../model/engine/session";
+import type { Player } from "../model/playback/player";
+import type { Ref } from "../model/view/scene";
+import type { Part, SheetName, Spot, View } from "../model/view/view";
 import type { Cluster } from "./cluster";
 import type { SpaceTime } from "./spacetime";
 

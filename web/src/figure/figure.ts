@@ -1,17 +1,17 @@
 // A figure: one run, one playhead, and the parts that display them. It takes the reader's commands. Its opener replaces
 // the run, its painter draws it, and the run's executor moves and changes it.
 
-import type { Asks } from "../bridge/ask";
-import { h } from "../dom/dom";
-import { isTyping, containKey } from "../dom/keyboard";
-import { Lazy } from "../dom/lazy";
-import { Engine } from "../engine/engine";
-import type { Refused } from "../engine/failures";
-import type { Moment } from "../engine/time";
-import type { Player } from "../playback/player";
-import type { Ref } from "../view/scene";
-import { sameRef, type SheetName, type View, type Hands } from "../view/view";
-import { Words } from "../words/player";
+import type { Asks } from "../base/bridge/ask";
+import { h } from "../base/dom/dom";
+import { isTyping, containKey } from "../base/dom/keyboard";
+import { Lazy } from "../base/dom/lazy";
+import { Engine } from "../model/engine/engine";
+import type { Refused } from "../model/engine/failures";
+import type { Moment } from "../model/engine/time";
+import type { Player } from "../model/playback/player";
+import type { Ref } from "../model/view/scene";
+import { sameRef, type SheetName, type View, type Hands } from "../model/view/view";
+import { Words } from "../base/words/player";
 import { CurrentRun, type ShownRun } from "./current-run";
 import type { Company, ExecutorHost, Executor } from "./executor";
 import { Failures, reloadPage } from "./failures";

@@ -1,11 +1,11 @@
 // Chooses the sentences of the narration, and which of them is the headline.
 
-import { isQuiet } from "../engine/run";
-import { ended, sentence } from "../engine/sentences";
-import { speedOf } from "../playback/player";
-import type { View } from "../view/view";
-import { chapterAt } from "../view/paced";
-import { holdMs, playingTime } from "../playback/pacing";
+import { isQuiet } from "../model/engine/run";
+import { ended, sentence } from "../model/engine/sentences";
+import { speedOf } from "../model/playback/player";
+import type { View } from "../model/view/view";
+import { chapterAt } from "../model/view/paced";
+import { holdMs, playingTime } from "../model/playback/pacing";
 
 export interface Sentence {
   readonly event: number;

@@ -1,8 +1,8 @@
 // Hides what the reader may not see yet. The filtered run keeps the original event numbers and replaces hidden events with empty ones, so
 // parts draw it like any other run.
 
-import type { Frame, NodeFrame, RunEvent } from "../bridge/schema";
-import { RunModel } from "../engine/run";
+import type { Frame, NodeFrame, RunEvent } from "../base/bridge/schema";
+import { RunModel } from "../model/engine/run";
 
 /** The operator's viewpoint: every node's internal state is visible, but injected faults and in-flight messages are not. */
 export const operator = "*";

@@ -1,7 +1,7 @@
 // Syntax highlighting for a scenario and the Python program that may come before it.
 
-import { h } from "../dom/dom";
-import { cutProgram } from "../engine/program";
+import { h } from "../base/dom/dom";
+import { cutProgram } from "../model/engine/program";
 
 /** One element for each line of the text. errorLine: the number of a line to underline. */
 export function highlight(text: string, errorLine = 0): HTMLElement[] {

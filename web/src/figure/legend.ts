@@ -1,14 +1,14 @@
 // The legend: each symbol, drawn as in the figure, with its meaning. Entries are collected from one moment or from a whole run. Names and
 // meanings come from the protocol's declaration.
 
-import type { Cell, Decl, Frame, Intent, LinkFrame, Mark, NodeFrame } from "../bridge/schema";
-import { glyph } from "../draw/glyphs";
-import { epochClass, shapeOf, toneClass } from "../draw/ink";
-import { LinkMark } from "../draw/link";
-import { NodeMark } from "../draw/node";
-import type { Place } from "../draw/places";
-import { make } from "../draw/svg";
-import { cells, colour, flags, intents, links, thick, Words } from "../words/marks";
+import type { Cell, Decl, Frame, Intent, LinkFrame, Mark, NodeFrame } from "../base/bridge/schema";
+import { glyph } from "../drawing/draw/glyphs";
+import { epochClass, shapeOf, toneClass } from "../drawing/draw/ink";
+import { LinkMark } from "../drawing/draw/link";
+import { NodeMark } from "../drawing/draw/node";
+import type { Place } from "../drawing/draw/places";
+import { make } from "../drawing/draw/svg";
+import { cells, colour, flags, intents, links, thick, Words } from "../base/words/marks";
 
 export interface LegendEntry {
   /** Identifies the symbol across all figures of a protocol. */

@@ -1,9 +1,9 @@
 // The charts that a lesson's figure lists, where it has no space-time diagram to draw them under. They span the whole run.
 
-import { h } from "../dom/dom";
-import { Width } from "../dom/width";
+import { h } from "../base/dom/dom";
+import { Width } from "../base/dom/width";
 import { Curves } from "./curves";
-import type { Part, View } from "../view/view";
+import type { Part, View } from "../model/view/view";
 
 /** The width of a chart's scale, and the margin at its right, in px. */
 const scaleWidth = 44, margin = 8;

@@ -1,10 +1,10 @@
 // The cluster's links as text, for screen readers and the keyboard. The list is rebuilt on every redraw, so for a large cluster it must
 // not visit every pair of nodes.
 
-import type { Frame } from "../bridge/schema";
-import type { Ref } from "../view/scene";
-import { Words } from "../words/player";
-import * as Say from "../words/player";
+import type { Frame } from "../base/bridge/schema";
+import type { Ref } from "../model/view/scene";
+import { Words } from "../base/words/player";
+import * as Say from "../base/words/player";
 
 /** Up to this many nodes, every link is listed with its state. */
 const maxNodesForAllLinks = 16;

@@ -1,13 +1,13 @@
 // The indicator shown while a figure waits for its engine: download progress, or a warning that the engine is not responding.
 
-import { h } from "../dom/dom";
-import type { Coming } from "../engine/download";
-import type { Engine } from "../engine/engine";
-import { isStarter } from "../engine/program";
+import { h } from "../base/dom/dom";
+import type { Coming } from "../model/engine/download";
+import type { Engine } from "../model/engine/engine";
+import { isStarter } from "../model/engine/program";
 import { figures, type Figure } from "./figure";
 import { ProgressToast } from "./progress-toast";
-import * as Say from "../words/loading-indicator";
-import { Words } from "../words/loading-indicator";
+import * as Say from "../base/words/loading-indicator";
+import { Words } from "../base/words/loading-indicator";
 
 /** Seconds without a response before offering a restart. It is longer than a slow phone needs for any one request. */
 const unresponsiveSeconds = 30;

@@ -1,14 +1,14 @@
 // The narration: a headline about the event that matters most, with other recent events in smaller type.
 
-import { fill, h } from "../dom/dom";
-import type { Nodes } from "../engine/names";
-import { prose } from "../engine/sentences";
-import { moment } from "../engine/time";
+import { fill, h } from "../base/dom/dom";
+import type { Nodes } from "../model/engine/names";
+import { prose } from "../model/engine/sentences";
+import { moment } from "../model/engine/time";
 import { narrate } from "./headline";
-import { chapterAt } from "../view/paced";
-import type { Part, View } from "../view/view";
-import { Words } from "../words/player";
-import * as Say from "../words/player";
+import { chapterAt } from "../model/view/paced";
+import type { Part, View } from "../model/view/view";
+import { Words } from "../base/words/player";
+import * as Say from "../base/words/player";
 
 /** During playback, a routine sentence stays at least this long, in real ms. */
 const minReadingMs = 600;

@@ -1,7 +1,7 @@
 // The notice bar: a message for the reader, with optional action buttons.
 
-import { fill, h } from "../dom/dom";
-import { icon } from "../draw/index";
+import { fill, h } from "../base/dom/dom";
+import { icon } from "../drawing/draw/index";
 
 export interface NoticeAction {
   label: string;

@@ -1,7 +1,7 @@
 // Styles and fonts for figures on other sites. They are delivered in a script, so that the page's Content Security Policy needs no extra
 // rule for the styles.
 
-import { site } from "../dom/site";
+import { site } from "../base/dom/site";
 
 /** The style sheet, with absolute URLs. */
 export function stylesText(): string {

@@ -1,11 +1,11 @@
 // The list of operations that are waiting for a response. It is hidden while there are none, so it belongs last in its column.
 
-import { fill, h, setText } from "../dom/dom";
-import { prose } from "../engine/sentences";
-import { span } from "../engine/time";
-import type { Part, View } from "../view/view";
-import { number } from "../words/numbers";
-import { Words } from "../words/player";
+import { fill, h, setText } from "../base/dom/dom";
+import { prose } from "../model/engine/sentences";
+import { span } from "../model/engine/time";
+import type { Part, View } from "../model/view/view";
+import { number } from "../base/words/numbers";
+import { Words } from "../base/words/player";
 
 /** The maximum number of rows, oldest operation first. If there are more, the heading shows the total. */
 const maxRows = 8;

@@ -1,11 +1,11 @@
 // Opens a scenario, or joins a shared run, and computes it up to the first frame to show. On failure the session is closed.
 
-import type { Frame } from "../bridge/schema";
-import type { Asks, ModuleName } from "../bridge/ask";
-import { Session } from "../engine/session";
-import { parseMoment } from "../engine/time";
+import type { Frame } from "../base/bridge/schema";
+import type { Asks, ModuleName } from "../base/bridge/ask";
+import { Session } from "../model/engine/session";
+import { parseMoment } from "../model/engine/time";
 import type { FigureOptions } from "./options";
-import type { Player } from "../playback/player";
+import type { Player } from "../model/playback/player";
 
 /** A run that is ready for its first render. */
 export interface OpenedRun {

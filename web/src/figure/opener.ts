@@ -1,18 +1,18 @@
 // Opens runs for a figure. A run is prepared out of sight (open-run.ts), and replaces the current one once it can be drawn.
 
-import type { Asks, ModuleName } from "../bridge/ask";
-import type { Frame } from "../bridge/schema";
-import { abroad } from "../dom/site";
-import type { Engine } from "../engine/engine";
-import { Refused } from "../engine/failures";
-import { isStarter } from "../engine/program";
-import { Session } from "../engine/session";
-import { parseMoment, type Moment } from "../engine/time";
-import type { FrameClock } from "../playback/frame-clock";
-import { Player, speedOf } from "../playback/player";
-import { Teller } from "../playback/teller";
-import type { Move } from "../view/view";
-import { Words } from "../words/player";
+import type { Asks, ModuleName } from "../base/bridge/ask";
+import type { Frame } from "../base/bridge/schema";
+import { abroad } from "../base/dom/site";
+import type { Engine } from "../model/engine/engine";
+import { Refused } from "../model/engine/failures";
+import { isStarter } from "../model/engine/program";
+import { Session } from "../model/engine/session";
+import { parseMoment, type Moment } from "../model/engine/time";
+import type { FrameClock } from "../model/playback/frame-clock";
+import { Player, speedOf } from "../model/playback/player";
+import { Teller } from "../model/playback/teller";
+import type { Move } from "../model/view/view";
+import { Words } from "../base/words/player";
 import type { CurrentRun } from "./current-run";
 import type { Executor, Revision } from "./executor";
 import { reloadPage, type Failures } from "./failures";
@@ -21,7 +21,7 @@ import { openScenario, openSession, playerAt, type Loader, type OpenedRun, type 
 import type { FigureOptions } from "./options";
 
 /** Loads the code that checks scenarios other than the page's own. */
-const loadScenarioCheck = (): Promise<typeof import("../engine/scenario-check")> => import("../engine/scenario-check");
+const loadScenarioCheck = (): Promise<typeof import("../model/engine/scenario-check")> => import("../model/engine/scenario-check");
 
 /** Computes a new session's run as far as the moment to show, and returns a player that is there. */
 type Seek = (session: Session) => Promise<Player>;

@@ -1,9 +1,9 @@
 // Shows how far a run has been simulated while a figure waits for its opening moment. This module loads on demand.
 
-import type { Session } from "../engine/session";
-import { hms } from "../words/numbers";
-import * as Say from "../words/loading-indicator";
-import { Words } from "../words/loading-indicator";
+import type { Session } from "../model/engine/session";
+import { hms } from "../base/words/numbers";
+import * as Say from "../base/words/loading-indicator";
+import { Words } from "../base/words/loading-indicator";
 import { ProgressToast } from "./progress-toast";
 
 const pollMs = 250;

@@ -1,7 +1,7 @@
 // A figure's configuration, supplied by its page.
 
-import type { ModuleName } from "../bridge/ask";
-import type { View } from "../view/view";
+import type { ModuleName } from "../base/bridge/ask";
+import type { View } from "../model/view/view";
 
 /** The parts that a sandbox shows by default on another page. */
 export const sandboxParts: readonly string[] = ["counters", "stage", "incidents", "settings"];

@@ -1,12 +1,12 @@
 // Which values a run can still decide, now and after each pending message or timer. The model checker's worker does the search.
 
-import type { Outlook, Valency, ValencyStep } from "../bridge/schema";
-import { fill, h, setAttr, setText } from "../dom/dom";
-import { LazyStyles } from "../dom/lazy-styles";
-import { icon } from "../draw/index";
-import * as Say from "../words/outcomes";
-import { Words } from "../words/outcomes";
-import type { Hands, Part, View } from "../view/view";
+import type { Outlook, Valency, ValencyStep } from "../base/bridge/schema";
+import { fill, h, setAttr, setText } from "../base/dom/dom";
+import { LazyStyles } from "../base/dom/lazy-styles";
+import { icon } from "../drawing/draw/index";
+import * as Say from "../base/words/outcomes";
+import { Words } from "../base/words/outcomes";
+import type { Hands, Part, View } from "../model/view/view";
 import css from "../../styles/outcomes.css";
 
 const styles = new LazyStyles(css);
@@ -64,7 +64,7 @@ export class Outcomes implements Part {
     let render: () => void;
     try {
       const { text } = await session.ask(`text ${session.id} ${k} ${Math.floor(t)}`);
-      const { poolOf } = (await import(__POOL_URL__)) as typeof import("../engine/pool");
+      const { poolOf } = (await import(__POOL_URL__)) as typeof import("../model/engine/pool");
       const report = await poolOf(view.decl.name).ask(`outcomes\n${text.split(/^----$/m)[0]}`);
       render = () => this.#render(report, view);
     } catch (e) {

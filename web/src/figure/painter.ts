@@ -1,15 +1,15 @@
 // Turns the current run into views, and has the parts draw them. It renders at most once per animation frame and has at
 // most one frame request in flight.
 
-import type { Frame } from "../bridge/schema";
-import { Refused } from "../engine/failures";
-import { nodesOf } from "../engine/names";
-import type { Session } from "../engine/session";
-import { bringPicture } from "../picture/renderers";
-import { FrameClock } from "../playback/frame-clock";
-import type { Player } from "../playback/player";
-import { endingOf } from "../view/paced";
-import { approximateFrame, markLocked, type Move, type View } from "../view/view";
+import type { Frame } from "../base/bridge/schema";
+import { Refused } from "../model/engine/failures";
+import { nodesOf } from "../model/engine/names";
+import type { Session } from "../model/engine/session";
+import { bringPicture } from "../drawing/picture/renderers";
+import { FrameClock } from "../model/playback/frame-clock";
+import type { Player } from "../model/playback/player";
+import { endingOf } from "../model/view/paced";
+import { approximateFrame, markLocked, type Move, type View } from "../model/view/view";
 import type { ShownRun } from "./current-run";
 import { updateEndNotice, type EndNoticeHost } from "./end-notice";
 import type { Overlays } from "./features";

@@ -1,12 +1,12 @@
 // Decides where the full player shows a protocol's panels.
 
-import type { Frame, Panel } from "../bridge/schema";
-import { h } from "../dom/dom";
-import type { Session } from "../engine/session";
-import { Words } from "../words/whole-player";
+import type { Frame, Panel } from "../base/bridge/schema";
+import { h } from "../base/dom/dom";
+import type { Session } from "../model/engine/session";
+import { Words } from "../base/words/whole-player";
 import { Panels } from "./panels";
 import { repeatsStage, withPanels } from "./stage-charts";
-import type { Part, View } from "../view/view";
+import type { Part, View } from "../model/view/view";
 
 /** Places the panels in the side column, or under a cluster that is a single circle. Those that repeat the stage come last, folded. */
 export class PanelPlacement implements Part {

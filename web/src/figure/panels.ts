@@ -1,12 +1,12 @@
 // The panels that a protocol declares, each with its legend.
 
-import type { Decl, Frame, Panel } from "../bridge/schema";
-import { fill, h } from "../dom/dom";
-import { labelOf } from "../draw/index";
-import { bringRare, renderPanel } from "../draw/panel";
-import { namedPanel } from "../engine/names";
-import type { Session } from "../engine/session";
-import type { Part, View } from "../view/view";
+import type { Decl, Frame, Panel } from "../base/bridge/schema";
+import { fill, h } from "../base/dom/dom";
+import { labelOf } from "../drawing/draw/index";
+import { bringRare, renderPanel } from "../drawing/draw/panel";
+import { namedPanel } from "../model/engine/names";
+import type { Session } from "../model/engine/session";
+import type { Part, View } from "../model/view/view";
 
 const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 

@@ -1,12 +1,12 @@
 // Holds a figure's parts, which its features supply, and passes each view to them.
 
-import type { Frame } from "../bridge/schema";
-import { fill, h } from "../dom/dom";
-import { Lazy, nextTask } from "../dom/lazy";
-import type { Session } from "../engine/session";
-import type { Ref } from "../view/scene";
-import type { Hands, Part, View } from "../view/view";
-import { Words } from "../words/player";
+import type { Frame } from "../base/bridge/schema";
+import { fill, h } from "../base/dom/dom";
+import { Lazy, nextTask } from "../base/dom/lazy";
+import type { Session } from "../model/engine/session";
+import type { Ref } from "../model/view/scene";
+import type { Hands, Part, View } from "../model/view/view";
+import { Words } from "../base/words/player";
 import { Cluster } from "./cluster";
 import type { CoreParts, Features, Layout } from "./features";
 import type { FigureOptions } from "./options";

@@ -1,10 +1,10 @@
 // Input for the pins of the operation history: dragging along the time axis, and a hidden slider per pin for keyboards and screen readers.
 // A slider's value is the operation's position in the order.
 
-import { h, setAttr } from "../dom/dom";
-import { placeOn } from "../dom/coordinates";
-import type { CallsView } from "../draw/calls";
-import { callOf } from "../words/call-order";
+import { h, setAttr } from "../base/dom/dom";
+import { placeOn } from "../base/dom/coordinates";
+import type { CallsView } from "../drawing/draw/calls";
+import { callOf } from "../base/words/call-order";
 import { rankRange, type Pinned, type Pins } from "./pins";
 
 /** Movement below this distance, in px, counts as a click. */

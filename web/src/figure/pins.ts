@@ -1,7 +1,7 @@
 // Pins mark the linearization point of each operation, and so define an order. The reader can move a pin within its operation; by default
 // it is at the response. An operation without a response may never have taken effect, in which case its pin is outside the order.
 
-import type { Call } from "../engine/calls";
+import type { Call } from "../model/engine/calls";
 
 export interface Pinned {
   readonly call: Call;

@@ -1,10 +1,10 @@
 // The playback controls of every figure: back, play and step.
 
-import { fill, h, setAttr } from "../dom/dom";
-import { icon } from "../draw/index";
-import type { Hands, Part, View } from "../view/view";
-import { Words } from "../words/player";
-import { Words as Story } from "../words/story";
+import { fill, h, setAttr } from "../base/dom/dom";
+import { icon } from "../drawing/draw/index";
+import type { Hands, Part, View } from "../model/view/view";
+import { Words } from "../base/words/player";
+import { Words as Story } from "../base/words/story";
 
 /** An icon button with an accessible name. */
 export const button = (label: string, props: Record<string, string | ((e: Event) => void)>, ...inside: (Node | string | null)[]): HTMLButtonElement =>

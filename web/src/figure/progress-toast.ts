@@ -1,6 +1,6 @@
 // A progress message over a figure. It is positioned absolutely, so it causes no layout shift.
 
-import { h, setText } from "../dom/dom";
+import { h, setText } from "../base/dom/dom";
 
 export class ProgressToast {
   readonly #amount = h("span", { class: "num", "aria-hidden": "true" });

@@ -3,9 +3,9 @@
 // Consoles would fill that room, so they move below the picture unless the reader is working in them. An embedded figure does the same at any
 // width, within its own viewport.
 
-import type { Session } from "../engine/session";
+import type { Session } from "../model/engine/session";
 import type { Cluster } from "./cluster";
-import type { Part, View } from "../view/view";
+import type { Part, View } from "../model/view/view";
 
 /** The least height worth scrolling in, in px. */
 const minHeight = 160;

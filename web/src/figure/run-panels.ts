@@ -1,14 +1,14 @@
 // Panels that the engine derives from the run on request, for any protocol, rather than from a node's state. Lessons list them like other
 // panels, and the full player opens them with a button.
 
-import type { Frame } from "../bridge/schema";
-import { fill, h } from "../dom/dom";
-import { bringRare, renderPanel } from "../draw/panel";
-import { namedPanel, nodesOf, type Nodes } from "../engine/names";
-import type { Session } from "../engine/session";
-import { LazyStyles } from "../dom/lazy-styles";
-import type { Part, View } from "../view/view";
-import { titles, Words } from "../words/run-panels";
+import type { Frame } from "../base/bridge/schema";
+import { fill, h } from "../base/dom/dom";
+import { bringRare, renderPanel } from "../drawing/draw/panel";
+import { namedPanel, nodesOf, type Nodes } from "../model/engine/names";
+import type { Session } from "../model/engine/session";
+import { LazyStyles } from "../base/dom/lazy-styles";
+import type { Part, View } from "../model/view/view";
+import { titles, Words } from "../base/words/run-panels";
 import css from "../../styles/run-panels.css";
 
 /** The minimum time between requests during playback, in ms. */

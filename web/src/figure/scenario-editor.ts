@@ -1,12 +1,12 @@
 // The scenario editor: the run so far as text, which can be edited and rerun. Errors appear at their line as the user types.
 
-import { fill, h, newId, setText } from "../dom/dom";
-import { icon } from "../draw/index";
-import { Refused } from "../engine/failures";
-import { isRecording } from "../engine/program";
-import { number } from "../words/numbers";
-import { Words } from "../words/texts";
-import * as Say from "../words/texts";
+import { fill, h, newId, setText } from "../base/dom/dom";
+import { icon } from "../drawing/draw/index";
+import { Refused } from "../model/engine/failures";
+import { isRecording } from "../model/engine/program";
+import { number } from "../base/words/numbers";
+import { Words } from "../base/words/texts";
+import * as Say from "../base/words/texts";
 import { excerptOf, isLong } from "./excerpt";
 import { highlight } from "./highlight";
 

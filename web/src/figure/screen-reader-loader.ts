@@ -1,9 +1,9 @@
 // Loads the screen reader support after the first render.
 
-import { h } from "../dom/dom";
-import { Lazy } from "../dom/lazy";
+import { h } from "../base/dom/dom";
+import { Lazy } from "../base/dom/lazy";
 import type { Spoken } from "./screen-reader";
-import type { Part, View } from "../view/view";
+import type { Part, View } from "../model/view/view";
 
 export class ScreenReader implements Part {
   readonly element = h("div");

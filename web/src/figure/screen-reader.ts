@@ -2,13 +2,13 @@
 // the diagrams show the same information.
 
 import { violationText } from "./violation";
-import { named, nameOf } from "../engine/names";
-import { fill, h, setText } from "../dom/dom";
-import { isQuiet } from "../engine/run";
-import { sentence } from "../engine/sentences";
-import { moment } from "../engine/time";
-import type { Part, View } from "../view/view";
-import { Words } from "../words/player";
+import { named, nameOf } from "../model/engine/names";
+import { fill, h, setText } from "../base/dom/dom";
+import { isQuiet } from "../model/engine/run";
+import { sentence } from "../model/engine/sentences";
+import { moment } from "../model/engine/time";
+import type { Part, View } from "../model/view/view";
+import { Words } from "../base/words/player";
 
 /** The minimum time between announcements during playback, in ms. */
 const announceIntervalMs = 1000;

@@ -1,8 +1,8 @@
 // Tracks the scenario's scripted actions. A manual action discards all later ones, and a reader who is waiting for a scripted crash needs
 // to be told.
 
-import type { RunEvent } from "../bridge/schema";
-import type { RunModel } from "../engine/run";
+import type { RunEvent } from "../base/bridge/schema";
+import type { RunModel } from "../model/engine/run";
 
 export class ScriptedActions {
   #actions: readonly (readonly [k: number, action: RunEvent])[] = [];

@@ -1,7 +1,7 @@
 // Pointer input on the space-time diagram. Dragging pans the window, or scrubs if it starts on the axis or the playhead. A click selects an
 // event or seeks. Pinching, or the wheel with Ctrl, zooms.
 
-import { placeOn } from "../dom/coordinates";
+import { placeOn } from "../base/dom/coordinates";
 
 /** The result of a hit test. */
 export interface Hit {

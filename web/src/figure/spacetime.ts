@@ -1,22 +1,22 @@
 // The space-time diagram: one row per node, with time running left to right. A click seeks, or highlights an event's causes and
 // consequences. Dragging pans the window.
 
-import type { RunEvent } from "../bridge/schema";
-import { fill, h, setAttr, setText } from "../dom/dom";
-import { placeOn } from "../dom/coordinates";
-import type { Arrow, Cut, Mark, Operation, SpanBar, Track } from "../engine/run-items";
-import type { SpaceTimeData } from "../view/scene";
-import { labelOf, SpaceTimeView } from "../draw/index";
-import { named, nameOf } from "../engine/names";
-import { spansToDraw } from "../engine/spans";
-import type { RunModel } from "../engine/run";
-import { moment, stretch } from "../engine/time";
+import type { RunEvent } from "../base/bridge/schema";
+import { fill, h, setAttr, setText } from "../base/dom/dom";
+import { placeOn } from "../base/dom/coordinates";
+import type { Arrow, Cut, Mark, Operation, SpanBar, Track } from "../model/engine/run-items";
+import type { SpaceTimeData } from "../model/view/scene";
+import { labelOf, SpaceTimeView } from "../drawing/draw/index";
+import { named, nameOf } from "../model/engine/names";
+import { spansToDraw } from "../model/engine/spans";
+import type { RunModel } from "../model/engine/run";
+import { moment, stretch } from "../model/engine/time";
 import type { Clocks } from "./clocks";
 import type { Layer, Over } from "./spacetime-later";
-import { members, type Hands, type Part, type View } from "../view/view";
-import { Width } from "../dom/width";
-import { Words } from "../words/player";
-import * as Say from "../words/player";
+import { members, type Hands, type Part, type View } from "../model/view/view";
+import { Width } from "../base/dom/width";
+import { Words } from "../base/words/player";
+import * as Say from "../base/words/player";
 
 /** Drawing data is cached for this many window lengths on each side, so that a sliding window rarely recomputes it. */
 const cacheWindows = 1.5;

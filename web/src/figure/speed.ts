@@ -1,10 +1,10 @@
 // The playback speed control.
 
-import { h, setAttr, setText } from "../dom/dom";
-import { speedMax, speedMin } from "../playback/player";
-import type { Hands, Part, View } from "../view/view";
-import { Words } from "../words/player";
-import { Words as Story } from "../words/story";
+import { h, setAttr, setText } from "../base/dom/dom";
+import { speedMax, speedMin } from "../model/playback/player";
+import type { Hands, Part, View } from "../model/view/view";
+import { Words } from "../base/words/player";
+import { Words as Story } from "../base/words/story";
 
 /** Formats a speed as "1/20×" or "3×". */
 export function speedText(factor: number): string {

@@ -1,12 +1,12 @@
 // A protocol's charts in the full player: beside the stage if that leaves room, and otherwise in the side column.
 
-import type { Decl, Frame, Panel } from "../bridge/schema";
-import { h } from "../dom/dom";
-import { Lazy } from "../dom/lazy";
-import { Width } from "../dom/width";
-import type { Session } from "../engine/session";
+import type { Decl, Frame, Panel } from "../base/bridge/schema";
+import { h } from "../base/dom/dom";
+import { Lazy } from "../base/dom/lazy";
+import { Width } from "../base/dom/width";
+import type { Session } from "../model/engine/session";
 import { Panels } from "./panels";
-import type { Part, View } from "../view/view";
+import type { Part, View } from "../model/view/view";
 
 /** The width of a chart's scale, and the margin at its right, in px. */
 const scaleWidth = 44, margin = 8;

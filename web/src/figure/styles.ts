@@ -1,7 +1,7 @@
 // The element's style sheet, shared by all figures on a page. On our own pages it is fetched again from the cache, because rules read back
 // from a loaded sheet can lose their shorthand properties.
 
-import { abroad } from "../dom/site";
+import { abroad } from "../base/dom/site";
 
 let shared: Promise<CSSStyleSheet> | undefined;
 

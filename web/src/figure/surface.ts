@@ -1,9 +1,9 @@
 // What the cluster diagram offers to tools that draw on it.
 
-import type { Picture } from "../picture/picture";
-import type { Point } from "../stage/geometry";
-import type { Ref } from "../view/scene";
-import type { View } from "../view/view";
+import type { Picture } from "../drawing/picture/picture";
+import type { Point } from "../drawing/stage/geometry";
+import type { Ref } from "../model/view/scene";
+import type { View } from "../model/view/view";
 
 /** The cluster diagram, as a surface to draw on. */
 export interface Surface {

@@ -1,7 +1,7 @@
 // The visible time window. It follows the playhead unless the user has moved it.
 
-import type { Move } from "../view/view";
-import type { Player } from "../playback/player";
+import type { Move } from "../model/view/view";
+import type { Player } from "../model/playback/player";
 
 /** The shortest window, in µs. */
 const minLength = 2000;

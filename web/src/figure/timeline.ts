@@ -1,19 +1,19 @@
 // The timeline: an overview of the whole run that also works as a slider.
 
-import { h, setAttr } from "../dom/dom";
-import { placeOn } from "../dom/coordinates";
-import { labelOf } from "../draw/index";
-import type { Reign } from "../engine/run-items";
-import type { FaultMark, Fork } from "../view/scene";
-import { TimelineView } from "../draw/timeline";
-import { named } from "../engine/names";
-import type { RunModel } from "../engine/run";
-import { moment } from "../engine/time";
-import { Scale } from "../playback/scale";
-import type { Hands, Part, View } from "../view/view";
-import { Width } from "../dom/width";
-import { Words } from "../words/player";
-import * as Say from "../words/player";
+import { h, setAttr } from "../base/dom/dom";
+import { placeOn } from "../base/dom/coordinates";
+import { labelOf } from "../drawing/draw/index";
+import type { Reign } from "../model/engine/run-items";
+import type { FaultMark, Fork } from "../model/view/scene";
+import { TimelineView } from "../drawing/draw/timeline";
+import { named } from "../model/engine/names";
+import type { RunModel } from "../model/engine/run";
+import { moment } from "../model/engine/time";
+import { Scale } from "../model/playback/scale";
+import type { Hands, Part, View } from "../model/view/view";
+import { Width } from "../base/dom/width";
+import { Words } from "../base/words/player";
+import * as Say from "../base/words/player";
 
 export class Timeline implements Part {
   readonly element = h("figure", { class: "timeline", role: "none" });

@@ -1,7 +1,7 @@
 // A button above the space-time diagram that toggles a tool below it. The tool is loaded on first use.
 
-import { h, setAttr } from "../dom/dom";
-import type { View } from "../view/view";
+import { h, setAttr } from "../base/dom/dom";
+import type { View } from "../model/view/view";
 
 interface Host {
   readonly diagram: { readonly element: HTMLElement };

@@ -1,10 +1,10 @@
 // The Trace tool: the run's distributed traces and the merged logs of all nodes, below the space-time diagram.
 
-import { h } from "../dom/dom";
-import { icon } from "../draw/index";
+import { h } from "../base/dom/dom";
+import { icon } from "../drawing/draw/index";
 import { styles, RunPanel } from "./run-panels";
-import type { View } from "../view/view";
-import { Words } from "../words/run-panels";
+import type { View } from "../model/view/view";
+import { Words } from "../base/words/run-panels";
 
 export class TraceTool {
   readonly #logs = new RunPanel("joined-logs");

@@ -1,7 +1,7 @@
 // Keeps messages visible during fast playback, when their real flight would take less than an animation frame.
 
-import type { Flying } from "../engine/run-items";
-import type { View } from "../view/view";
+import type { Flying } from "../model/engine/run-items";
+import type { View } from "../model/view/view";
 
 /** The least real time for which a message is shown, in µs. */
 const minFlight = 320_000;

@@ -1,18 +1,18 @@
 // Replaces a figure's run with a variation of it. This module loads on demand.
 
 import type { ShownRun } from "./current-run";
-import { quoted } from "../syntax/scenario-lines";
-import { restTime } from "../engine/rest";
-import { Refused } from "../engine/failures";
-import { Session } from "../engine/session";
-import { otherSettingsOf } from "../engine/settings";
+import { quoted } from "../base/syntax/scenario-lines";
+import { restTime } from "../model/engine/rest";
+import { Refused } from "../model/engine/failures";
+import { Session } from "../model/engine/session";
+import { otherSettingsOf } from "../model/engine/settings";
 import type { Notice } from "./notice";
 import type { Revision } from "./executor";
 import type { OpenedRun } from "./open-run";
 import type { FigureOptions } from "./options";
-import type { Player } from "../playback/player";
-import * as Say from "../words/story";
-import { Words } from "../words/story";
+import type { Player } from "../model/playback/player";
+import * as Say from "../base/words/story";
+import { Words } from "../base/words/story";
 
 /** What this module needs from the figure. */
 interface Host {

@@ -1,7 +1,7 @@
 // What the reader has chosen to look at. The figure's commands change it, and the painter puts it in each view.
 
-import type { Session } from "../engine/session";
-import type { Ref } from "../view/scene";
+import type { Session } from "../model/engine/session";
+import type { Ref } from "../model/view/scene";
 import { Causes } from "./causes";
 import { TimeWindow } from "./time-window";
 

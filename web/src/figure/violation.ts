@@ -1,7 +1,7 @@
 // Describes a violation at the current event: of an invariant, or of the consistency that clients observe.
 
-import type { View } from "../view/view";
-import * as Say from "../words/player";
+import type { View } from "../model/view/view";
+import * as Say from "../base/words/player";
 
 /** A sentence with the offending values; undefined if the event violates nothing. */
 export function violationText({ run, k, frame, decl }: View): string | undefined {

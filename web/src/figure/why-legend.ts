@@ -1,13 +1,13 @@
 // The legend above the space-time diagram while an event is highlighted: the event, and the line styles of its causes and consequences. It
 // is loaded on first use.
 
-import type { RunEvent } from "../bridge/schema";
-import { h } from "../dom/dom";
-import { named } from "../engine/names";
-import { icon } from "../draw/index";
-import { sentence } from "../engine/sentences";
-import type { View } from "../view/view";
-import { Words } from "../words/player";
+import type { RunEvent } from "../base/bridge/schema";
+import { h } from "../base/dom/dom";
+import { named } from "../model/engine/names";
+import { icon } from "../drawing/draw/index";
+import { sentence } from "../model/engine/sentences";
+import type { View } from "../model/view/view";
+import { Words } from "../base/words/player";
 
 const NS = "http://www.w3.org/2000/svg";
 

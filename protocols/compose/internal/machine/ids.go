@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/lives"
+	"quorumlab/protocols/kit/lives"
 )
 
 // maxDigits keeps a request's number within an OpID.

@@ -6,7 +6,7 @@ import (
 	"quorumlab/protocols/compose/internal/plan"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/order"
-	"quorumlab/protocols/lives"
+	"quorumlab/protocols/kit/lives"
 )
 
 // A Process is an instance of a service, or a population of visitors. It keeps nothing over a crash but what its guests write to disk,

@@ -7,7 +7,7 @@ import (
 	"quorumlab/protocols/compose/internal/parts"
 	"quorumlab/protocols/compose/internal/plan"
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/lives"
+	"quorumlab/protocols/kit/lives"
 )
 
 // Recovery follows JBoss Transaction Service (Narayana): each global identifier has its coordinator's node identifier, and a coordinator

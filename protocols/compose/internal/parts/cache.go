@@ -5,7 +5,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
-	"quorumlab/protocols/services/memcached"
+	"quorumlab/protocols/models/memcached"
 )
 
 func memcachedKind() *Kind {

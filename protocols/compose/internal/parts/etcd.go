@@ -7,7 +7,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/clientv3"
-	"quorumlab/protocols/members/etcd"
+	"quorumlab/protocols/models/etcd"
 )
 
 // errLocked is the client's error for a try-lock that finds the lock taken.

@@ -4,8 +4,8 @@ import (
 	"strconv"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/services/envoy"
-	"quorumlab/protocols/services/hystrix"
+	"quorumlab/protocols/models/envoy"
+	"quorumlab/protocols/models/hystrix"
 )
 
 const httpOK, httpInternalError = 200, 500

@@ -4,7 +4,7 @@ import (
 	"strconv"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/services/payments"
+	"quorumlab/protocols/models/payments"
 )
 
 const httpPaymentRequired = 402

@@ -2,8 +2,8 @@ package parts
 
 import (
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/services/kafka"
-	"quorumlab/protocols/services/rabbitmq"
+	"quorumlab/protocols/models/kafka"
+	"quorumlab/protocols/models/rabbitmq"
 )
 
 func kafkaKind() *Kind {

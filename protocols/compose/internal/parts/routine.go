@@ -1,8 +1,8 @@
 package parts
 
 import (
-	"quorumlab/protocols/services/kafka"
-	"quorumlab/protocols/stores/cassandra"
+	"quorumlab/protocols/models/cassandra"
+	"quorumlab/protocols/models/kafka"
 )
 
 func kafkaRoutine(input any) bool {

@@ -4,7 +4,7 @@ import (
 	"strings"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/stores/transactions"
+	"quorumlab/protocols/models/transactions"
 )
 
 // A Transaction has the client's commands for a transaction block.

@@ -1,9 +1,9 @@
 package parts
 
 import (
-	"quorumlab/protocols/copies/replication"
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/stores/cassandra"
+	"quorumlab/protocols/models/cassandra"
+	"quorumlab/protocols/models/replication"
 )
 
 func cassandraKind() *Kind {

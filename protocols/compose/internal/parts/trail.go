@@ -4,10 +4,10 @@ import (
 	"strconv"
 	"strings"
 
-	"quorumlab/protocols/copies/replication"
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/services/kafka"
-	"quorumlab/protocols/services/payments"
+	"quorumlab/protocols/models/kafka"
+	"quorumlab/protocols/models/payments"
+	"quorumlab/protocols/models/replication"
 )
 
 // A Trail says what a server's disk writes mean, for following a request. Without one, a write that has the request's ID "stores" it.

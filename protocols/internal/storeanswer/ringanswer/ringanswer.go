@@ -7,12 +7,12 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
-	"quorumlab/protocols/hashring"
 	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/keystage"
 	"quorumlab/protocols/internal/prose"
 	"quorumlab/protocols/internal/storeanswer"
 	"quorumlab/protocols/internal/storecard"
+	"quorumlab/protocols/kit/hashring"
 )
 
 // CountShare adds a counter for the largest part of a ring that one node owns.

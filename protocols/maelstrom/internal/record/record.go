@@ -1,4 +1,4 @@
-// Package record saves a run of Maelstrom nodes as a recording of format 2, which protocols/docs/recordings.md describes.
+// Package record saves a run of Maelstrom nodes as a recording of format 2, which web/docs/users/recordings.md describes.
 package record
 
 import (

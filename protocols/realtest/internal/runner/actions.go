@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"quorumlab/protocols/conformance"
+	"quorumlab/protocols/analysis/conformance"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/sim"
 )

@@ -8,7 +8,7 @@ import (
 	"syscall"
 	"time"
 
-	"quorumlab/protocols/conformance"
+	"quorumlab/protocols/analysis/conformance"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/realtest/internal/netns"
 	"quorumlab/protocols/realtest/internal/tools"

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"quorumlab/protocols/all"
-	"quorumlab/protocols/conformance"
+	"quorumlab/protocols/analysis/conformance"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
 )

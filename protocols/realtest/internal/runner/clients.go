@@ -4,7 +4,7 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"quorumlab/protocols/conformance"
+	"quorumlab/protocols/analysis/conformance"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/history"
 	"quorumlab/protocols/sim"

@@ -5,7 +5,7 @@ package runner
 import (
 	"errors"
 
-	"quorumlab/protocols/conformance"
+	"quorumlab/protocols/analysis/conformance"
 	"quorumlab/protocols/realtest/internal/tools"
 	"quorumlab/protocols/sim"
 )

@@ -14,7 +14,7 @@ import (
 
 	"quorumlab/protocols"
 	"quorumlab/protocols/all"
-	"quorumlab/protocols/conformance"
+	"quorumlab/protocols/analysis/conformance"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/realtest/internal/runner"
 )

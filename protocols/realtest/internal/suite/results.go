@@ -11,7 +11,7 @@ import (
 	"text/tabwriter"
 	"time"
 
-	"quorumlab/protocols/conformance"
+	"quorumlab/protocols/analysis/conformance"
 	"quorumlab/protocols/realtest/internal/runner"
 )
 

@@ -10,7 +10,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/all"
-	"quorumlab/protocols/conformance"
+	"quorumlab/protocols/analysis/conformance"
 	"quorumlab/protocols/realtest/internal/netns"
 	"quorumlab/protocols/realtest/internal/runner"
 	"quorumlab/protocols/realtest/internal/tools"

@@ -13,12 +13,12 @@ const (
 	// configPackage gets only TypeScript types. It has its own table, so that other modules don't link the types of its responses.
 	configPackage = "quorumlab/wasm/internal/configure"
 
-	roomlogPackage = "quorumlab/protocols/roomlog"
-	wirePackage    = "quorumlab/server/wire"
+	roomlogPackage = "quorumlab/protocols/play/roomlog"
+	wirePackage    = "quorumlab/server/rooms/wire"
 
 	goFile   = "wasm/internal/schema/generated.go"
-	tsFile   = "web/src/bridge/schema.ts"
-	roomFile = "web/src/bridge/room.ts"
+	tsFile   = "web/src/base/bridge/schema.ts"
+	roomFile = "web/src/base/bridge/room.ts"
 	header   = "// Code generated from wasm/internal/schema by make generate. DO NOT EDIT.\n\n"
 )
 

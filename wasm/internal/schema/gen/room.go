@@ -21,7 +21,7 @@ type roomWriter struct {
 
 func roomTypeScript(m *model) ([]byte, error) {
 	w := &roomWriter{tsWriter: tsWriter{model: m}}
-	w.WriteString("// Code generated from protocols/roomlog and server/wire by make generate. DO NOT EDIT.\n\n")
+	w.WriteString("// Code generated from protocols/play/roomlog and server/rooms/wire by make generate. DO NOT EDIT.\n\n")
 	w.WriteString("import type { At } from \"./schema\";\n\n")
 	w.entries(packageComment(m.roomlog))
 	w.WriteString(entryUnion)

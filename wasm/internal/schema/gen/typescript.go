@@ -9,7 +9,7 @@ import (
 	"strings"
 )
 
-// A tsWriter writes the types. A table becomes an interface that maps each verb to its response, which web/src/bridge/ask.ts uses.
+// A tsWriter writes the types. A table becomes an interface that maps each verb to its response, which web/src/base/bridge/ask.ts uses.
 type tsWriter struct {
 	*model
 	bytes.Buffer

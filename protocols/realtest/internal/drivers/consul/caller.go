@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/protocols/members/fleet"
-	raftsmall "quorumlab/protocols/raft-small"
+	"quorumlab/protocols/kit/fleet"
+	raftsmall "quorumlab/protocols/models/raft-small"
 	"quorumlab/protocols/realtest/internal/drivers/registry"
 	"quorumlab/protocols/realtest/internal/runner"
 )

@@ -20,9 +20,9 @@ import (
 	"sync/atomic"
 	"time"
 
-	"quorumlab/protocols/conformance"
-	"quorumlab/protocols/members/consul"
-	"quorumlab/protocols/members/fleet"
+	"quorumlab/protocols/analysis/conformance"
+	"quorumlab/protocols/kit/fleet"
+	"quorumlab/protocols/models/consul"
 	"quorumlab/protocols/realtest/internal/drivers/registry"
 	"quorumlab/protocols/realtest/internal/runner"
 	"quorumlab/protocols/realtest/internal/tools"

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/protocols/members/consul"
-	"quorumlab/protocols/members/fleet"
+	"quorumlab/protocols/kit/fleet"
+	"quorumlab/protocols/models/consul"
 	"quorumlab/protocols/realtest/internal/runner"
 )
 

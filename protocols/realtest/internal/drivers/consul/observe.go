@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"quorumlab/protocols/members/fleet"
+	"quorumlab/protocols/kit/fleet"
 	"quorumlab/protocols/realtest/internal/runner"
 	"quorumlab/protocols/sim"
 )

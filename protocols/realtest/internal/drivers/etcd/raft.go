@@ -9,7 +9,7 @@ import (
 
 	clientv3 "go.etcd.io/etcd/client/v3"
 
-	"quorumlab/protocols/conformance"
+	"quorumlab/protocols/analysis/conformance"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/raft"
 	"quorumlab/protocols/realtest/internal/runner"

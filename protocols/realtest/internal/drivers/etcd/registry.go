@@ -9,8 +9,8 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 	"google.golang.org/grpc"
 
-	"quorumlab/protocols/members/etcd"
-	"quorumlab/protocols/members/fleet"
+	"quorumlab/protocols/kit/fleet"
+	"quorumlab/protocols/models/etcd"
 	"quorumlab/protocols/realtest/internal/drivers/registry"
 	"quorumlab/protocols/realtest/internal/runner"
 )

@@ -15,12 +15,12 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"quorumlab/protocols/conformance"
+	"quorumlab/protocols/analysis/conformance"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/models/hystrix"
 	"quorumlab/protocols/realtest/internal/runner"
 	"quorumlab/protocols/realtest/internal/tools"
 	"quorumlab/protocols/scenario"
-	"quorumlab/protocols/services/hystrix"
 	"quorumlab/protocols/sim"
 )
 

@@ -11,8 +11,8 @@ import (
 	"github.com/sony/gobreaker/v2"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/models/hystrix"
 	"quorumlab/protocols/realtest/internal/runner"
-	"quorumlab/protocols/services/hystrix"
 )
 
 // A caller calls the shard through a circuit breaker, and responds with the name of the outcome.

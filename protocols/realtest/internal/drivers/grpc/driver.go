@@ -12,9 +12,9 @@ import (
 
 	"google.golang.org/grpc/codes"
 
+	"quorumlab/protocols/models/rpc"
 	"quorumlab/protocols/realtest/internal/drivers/grpc/control"
 	"quorumlab/protocols/realtest/internal/runner"
-	"quorumlab/protocols/services/rpc"
 	"quorumlab/protocols/sim"
 )
 

@@ -3,7 +3,7 @@ package grpc
 import (
 	"slices"
 
-	"quorumlab/protocols/conformance"
+	"quorumlab/protocols/analysis/conformance"
 	"quorumlab/protocols/history"
 	"quorumlab/protocols/realtest/internal/drivers/grpc/control"
 	"quorumlab/protocols/realtest/internal/runner"

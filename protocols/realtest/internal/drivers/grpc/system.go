@@ -14,12 +14,12 @@ import (
 	"fmt"
 	"time"
 
-	"quorumlab/protocols/conformance"
+	"quorumlab/protocols/analysis/conformance"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/models/rpc"
 	"quorumlab/protocols/realtest/internal/runner"
 	"quorumlab/protocols/realtest/internal/tools"
 	"quorumlab/protocols/scenario"
-	"quorumlab/protocols/services/rpc"
 	"quorumlab/protocols/sim"
 )
 

@@ -7,8 +7,8 @@ import (
 	"sync"
 	"time"
 
-	"quorumlab/protocols/copies/replication"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/models/replication"
 	"quorumlab/protocols/realtest/internal/runner"
 )
 

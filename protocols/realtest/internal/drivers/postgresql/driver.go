@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"quorumlab/protocols/copies/replication"
+	"quorumlab/protocols/models/replication"
 	"quorumlab/protocols/realtest/internal/runner"
 )
 

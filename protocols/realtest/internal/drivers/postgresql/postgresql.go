@@ -23,8 +23,8 @@ import (
 	"errors"
 	"strings"
 
-	"quorumlab/protocols/conformance"
-	"quorumlab/protocols/copies/replication"
+	"quorumlab/protocols/analysis/conformance"
+	"quorumlab/protocols/models/replication"
 	"quorumlab/protocols/realtest/internal/runner"
 	"quorumlab/protocols/realtest/internal/tools"
 	"quorumlab/protocols/scenario"

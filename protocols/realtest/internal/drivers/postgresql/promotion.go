@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"quorumlab/protocols/copies/replication"
+	"quorumlab/protocols/models/replication"
 	"quorumlab/protocols/realtest/internal/runner"
 )
 

@@ -9,8 +9,8 @@ import (
 
 	"github.com/jackc/pgx/v5/pgconn"
 
+	"quorumlab/protocols/models/transactions"
 	"quorumlab/protocols/realtest/internal/runner"
-	"quorumlab/protocols/stores/transactions"
 )
 
 // The SQLSTATE codes that a client acts on.

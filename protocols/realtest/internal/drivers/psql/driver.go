@@ -8,8 +8,8 @@ import (
 
 	"github.com/jackc/pgx/v5/pgconn"
 
+	"quorumlab/protocols/models/transactions"
 	"quorumlab/protocols/realtest/internal/runner"
-	"quorumlab/protocols/stores/transactions"
 )
 
 // lookTimeout limits a query of the observer, in wall-clock time.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"quorumlab/protocols/conformance"
+	"quorumlab/protocols/analysis/conformance"
 	"quorumlab/protocols/realtest/internal/runner"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"

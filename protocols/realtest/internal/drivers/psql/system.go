@@ -9,12 +9,12 @@ package psql
 import (
 	"errors"
 
-	"quorumlab/protocols/conformance"
+	"quorumlab/protocols/analysis/conformance"
+	"quorumlab/protocols/models/transactions"
 	"quorumlab/protocols/realtest/internal/drivers/postgresql"
 	"quorumlab/protocols/realtest/internal/runner"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
-	"quorumlab/protocols/stores/transactions"
 )
 
 // System returns the description of the program.

@@ -8,8 +8,8 @@ import (
 	"sync"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/models/rabbitmq"
 	"quorumlab/protocols/realtest/internal/runner"
-	"quorumlab/protocols/services/rabbitmq"
 	"quorumlab/protocols/sim"
 )
 

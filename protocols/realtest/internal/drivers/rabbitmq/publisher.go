@@ -9,8 +9,8 @@ import (
 
 	amqp "github.com/rabbitmq/amqp091-go"
 
+	"quorumlab/protocols/models/rabbitmq"
 	"quorumlab/protocols/realtest/internal/runner"
-	"quorumlab/protocols/services/rabbitmq"
 )
 
 // backlogMax is how many publishes can wait for one connection, and how many returned messages for their confirms.

@@ -17,12 +17,12 @@ import (
 	"path/filepath"
 	"slices"
 
-	"quorumlab/protocols/conformance"
+	"quorumlab/protocols/analysis/conformance"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/models/rabbitmq"
 	"quorumlab/protocols/realtest/internal/runner"
 	"quorumlab/protocols/realtest/internal/tools"
 	"quorumlab/protocols/scenario"
-	"quorumlab/protocols/services/rabbitmq"
 	"quorumlab/protocols/sim"
 )
 

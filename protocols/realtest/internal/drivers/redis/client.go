@@ -9,8 +9,8 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"quorumlab/protocols/models/sharding"
 	"quorumlab/protocols/realtest/internal/runner"
-	"quorumlab/protocols/systems/sharding"
 )
 
 // A client is one incarnation of a client node. It runs one operation at a time.

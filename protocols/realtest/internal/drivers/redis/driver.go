@@ -12,9 +12,9 @@ import (
 	"github.com/redis/go-redis/v9"
 	"github.com/redis/go-redis/v9/logging"
 
+	"quorumlab/protocols/models/sharding"
 	"quorumlab/protocols/realtest/internal/runner"
 	"quorumlab/protocols/sim"
-	"quorumlab/protocols/systems/sharding"
 )
 
 // adminTimeout is how long the observer and the operator wait for a response.

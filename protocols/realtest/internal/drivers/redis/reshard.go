@@ -7,8 +7,8 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
+	"quorumlab/protocols/models/sharding"
 	"quorumlab/protocols/realtest/internal/runner"
-	"quorumlab/protocols/systems/sharding"
 )
 
 // migrateBatch is how many keys one MIGRATE moves. It is redis-cli's default.

@@ -17,12 +17,12 @@ import (
 
 	"github.com/redis/go-redis/v9"
 
-	"quorumlab/protocols/conformance"
+	"quorumlab/protocols/analysis/conformance"
+	"quorumlab/protocols/models/sharding"
 	"quorumlab/protocols/realtest/internal/runner"
 	"quorumlab/protocols/realtest/internal/tools"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
-	"quorumlab/protocols/systems/sharding"
 )
 
 // Constants of Redis Cluster.

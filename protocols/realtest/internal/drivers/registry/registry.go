@@ -11,7 +11,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/history"
-	"quorumlab/protocols/members/fleet"
+	"quorumlab/protocols/kit/fleet"
 	"quorumlab/protocols/realtest/internal/runner"
 	"quorumlab/protocols/sim"
 )

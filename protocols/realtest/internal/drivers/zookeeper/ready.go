@@ -9,9 +9,9 @@ import (
 
 	"github.com/go-zookeeper/zk"
 
-	"quorumlab/protocols/conformance"
+	"quorumlab/protocols/analysis/conformance"
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/members/fleet"
+	"quorumlab/protocols/kit/fleet"
 	"quorumlab/protocols/realtest/internal/runner"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/protocols/members/fleet"
+	"quorumlab/protocols/kit/fleet"
 	"quorumlab/protocols/realtest/internal/runner"
 )
 

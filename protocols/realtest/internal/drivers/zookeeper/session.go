@@ -13,7 +13,7 @@ import (
 	"github.com/go-zookeeper/zk"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/members/fleet"
+	"quorumlab/protocols/kit/fleet"
 	"quorumlab/protocols/realtest/internal/runner"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"github.com/go-zookeeper/zk"
 
-	model "quorumlab/protocols/members/zookeeper"
+	model "quorumlab/protocols/models/zookeeper"
 	"quorumlab/protocols/realtest/internal/runner"
 )
 

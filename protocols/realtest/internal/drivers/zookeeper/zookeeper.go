@@ -16,8 +16,8 @@ import (
 	"sync"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/members/fleet"
-	model "quorumlab/protocols/members/zookeeper"
+	"quorumlab/protocols/kit/fleet"
+	model "quorumlab/protocols/models/zookeeper"
 	"quorumlab/protocols/realtest/internal/drivers/registry"
 	"quorumlab/protocols/realtest/internal/runner"
 	"quorumlab/protocols/sim"

@@ -1,0 +1,100 @@
+// Command testplan runs the tests in two halves: make test runs a core and whatever the changed files select, and make test-all
+// runs the rest. The selection is the table in table.go, and web/docs/contributors/testing.md is the manual.
+//
+// It imports only the standard library, so that it compiles quickly in a fresh clone.
+package main
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"os"
+	"runtime"
+	"slices"
+	"time"
+)
+
+type options struct {
+	root         string // of the repository
+	goCommand    string
+	since        string
+	rest, dryRun bool
+
+	before, beside, after string // make targets, separated by spaces
+}
+
+// errFailed means that the tests ran, and that the verdict has said what failed.
+var errFailed = errors.New("failed")
+
+func main() {
+	o := options{root: "."}
+	flag.StringVar(&o.since, "since", "", "select tests by what changed since this `revision` (default: the upstream branch)")
+	flag.BoolVar(&o.rest, "rest", false, "run the tests that a run without this flag leaves out")
+	flag.BoolVar(&o.dryRun, "n", false, "print the plan, its commands and the suites that it leaves out, without running anything")
+	flag.StringVar(&o.before, "before", "", "make `targets` that must succeed before any test runs")
+	flag.StringVar(&o.beside, "beside", "", "make `targets` to start once all tests have started, as cores become free")
+	flag.StringVar(&o.after, "after", "", "make `targets` to run one at a time after the tests, even if those fail")
+	flag.StringVar(&o.goCommand, "go", "go", "the go `command`")
+	flag.Parse()
+	if flag.NArg() > 0 {
+		fmt.Fprintf(os.Stderr, "testplan: unexpected argument %q\n", flag.Arg(0))
+		flag.Usage()
+		os.Exit(2)
+	}
+	if err := run(o, projectTable(), os.Stdout); err != nil {
+		if !errors.Is(err, errFailed) {
+			fmt.Fprintln(os.Stderr, "testplan:", err)
+		}
+		os.Exit(1)
+	}
+}
+
+// run plans one half of the tests and runs it.
+func run(o options, t table, out io.Writer) error {
+	start := time.Now()
+	repo, err := loadRepository(o.root, o.goCommand)
+	if err != nil {
+		return err
+	}
+	if err := t.validate(repo); err != nil {
+		return fmt.Errorf("the table in server/cmd/testplan/table.go is out of date:\n%w", err)
+	}
+	changed, err := findChanges(o.root, o.since)
+	if err != nil {
+		return err
+	}
+	p := newPlan(t, repo, changed.paths)
+	setup, jobs := p.schedule(o.goCommand, o.rest)
+	jobs = append(jobs, makeJobs(o.beside)...)
+	setup, after := append(makeJobs(o.before, p.vetVariable(o.rest)), setup...), makeJobs(o.after)
+
+	fmt.Fprintln(out, changed.summary)
+	if o.rest {
+		fmt.Fprintln(out, "Running the tests that `make test` leaves out.")
+	} else {
+		p.printSelected(out)
+	}
+	if o.dryRun {
+		printCommands(out, slices.Concat(setup, jobs, after))
+		if !o.rest {
+			p.printLeftOut(out)
+		}
+		return nil
+	}
+
+	results := runJobs(o.root, setup, 1, out)
+	if !newVerdict(repo.module, results).failed() {
+		results = append(results, runJobs(o.root, jobs, runtime.GOMAXPROCS(0), out)...)
+		results = append(results, runJobs(o.root, after, 1, out)...)
+	}
+	v := newVerdict(repo.module, results)
+	v.print(out, time.Since(start))
+	if v.failed() {
+		return errFailed
+	}
+	if !o.rest {
+		fmt.Fprintln(out, "`make test-all` runs the remaining tests, and `make test-plan` lists them.")
+	}
+	return nil
+}

@@ -1,0 +1,165 @@
+package assignments
+
+import (
+	"cmp"
+	"context"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"regexp"
+	"slices"
+
+	"quorumlab/server/rooms/journal"
+)
+
+// A record is a student's document.
+type record struct {
+	Name     string   `json:"name"`
+	Joined   int64    `json:"joined"`
+	KeyHash  []byte   `json:"keyHash"`
+	Attempts int      `json:"attempts,omitempty"`
+	OnTime   *version `json:"onTime,omitempty"`
+	Late     *version `json:"late,omitempty"`
+	Draft    *version `json:"draft,omitempty"`
+
+	student  string
+	revision uint64
+	texts    []string // the texts that the stored record names
+
+	lostDraft string // the hash of a draft that markLost has dropped
+
+	// Only for homework, whose records have no name or key.
+	member *Member
+	merged []record // the records of the member's other rows
+}
+
+// A version is a receipt and the ID of its text. IDs are never reused, so a text that no record names can safely be deleted.
+type version struct {
+	Receipt
+	Text string `json:"text"`
+}
+
+var studentID = regexp.MustCompile(`^[0-9a-f]{24}$`)
+
+func (s Store) studentFor(id, name string) string {
+	return hex.EncodeToString(hash(id + " " + s.Skeleton(name))[:12])
+}
+
+func recordName(student string) string     { return "student." + student + ".record" }
+func textName(student, text string) string { return "student." + student + ".text." + text }
+func allNames(student string) string       { return "student." + student + ".>" }
+
+// record reads a student's record, or returns errNoStudent with the revision of their deletion marker, if they have one.
+func (s Store) record(ctx context.Context, a assignment, student string) (record, error) {
+	if !studentID.MatchString(student) {
+		return record{}, errNoStudent
+	}
+	text, revision, err := s.Journal.Revision(ctx, a.id, recordName(student))
+	if errors.Is(err, journal.ErrNothing) {
+		err = errNoStudent
+	}
+	if err != nil {
+		return record{student: student, revision: revision}, err
+	}
+	rec, err := parseRecord(a, student, text)
+	rec.revision = revision
+	return rec, err
+}
+
+// readRecords reads the records of all of an assignment's students.
+func readRecords(ctx context.Context, from Journal, a assignment) (records []record, _ error) {
+	documents, err := from.AllLatest(ctx, a.id, recordName("*"))
+	if err != nil {
+		return nil, err
+	}
+	for _, d := range documents {
+		rec, err := parseRecord(a, studentOf(d.Name), d.Text)
+		if err != nil {
+			return nil, err
+		}
+		records = append(records, rec)
+	}
+	return records, nil
+}
+
+// parseRecord decodes a student's document. Late work that an extended deadline covers counts as on time.
+func parseRecord(a assignment, student string, text []byte) (record, error) {
+	rec := record{student: student}
+	err := json.Unmarshal(text, &rec)
+	rec.texts = rec.named()
+	for _, v := range rec.versions() {
+		v.Row = student
+	}
+	if rec.Late != nil && rec.Late.At <= a.Due {
+		rec.Late.Late = false
+		rec.OnTime, rec.Late = newer(rec.OnTime, rec.Late), nil
+	}
+	return rec, err
+}
+
+func (r record) versions() []*version {
+	return slices.DeleteFunc([]*version{r.OnTime, r.Late, r.Draft}, func(v *version) bool { return v == nil })
+}
+
+// named lists the texts of the record's versions.
+func (r record) named() (texts []string) {
+	for _, v := range r.versions() {
+		texts = append(texts, v.Text)
+	}
+	return texts
+}
+
+// newer returns the later of two submissions. Either can be nil.
+func newer(a, b *version) *version {
+	if a == nil || b != nil && b.Attempt > a.Attempt {
+		return b
+	}
+	return a
+}
+
+// newest returns the draft or, without one, the last submission.
+func (r record) newest() *version { return cmp.Or(r.Draft, newer(r.OnTime, r.Late)) }
+
+// submitted returns the last stored submission that matches.
+func (r record) submitted(matches func(*version) bool) (found *version) {
+	for _, v := range []*version{r.OnTime, r.Late} {
+		if v != nil && matches(v) {
+			found = newer(found, v)
+		}
+	}
+	return found
+}
+
+func (v *version) receipt() *Receipt {
+	if v == nil {
+		return nil
+	}
+	return &v.Receipt
+}
+
+func (r record) row() Student {
+	if m := r.member; m != nil {
+		r.student, r.Name, r.Joined = m.Student, m.Name, m.Joined
+	}
+	return Student{Student: r.student, Name: r.Name, Joined: r.Joined, OnTime: r.OnTime.receipt(), Late: r.Late.receipt()}
+}
+
+// readText returns the record that load gives, with the text of the version that pick selects, if any. If that text is lost, it
+// returns the record with errLostText.
+func (s Store) readText(ctx context.Context, id string, load func() (record, error), pick func(record) *version) (record, string, error) {
+	for missing := ""; ; {
+		rec, err := load()
+		if err != nil || pick(rec) == nil {
+			return rec, "", err
+		}
+		v := pick(rec)
+		text, _, err := s.Journal.Revision(ctx, id, textName(v.Row, v.Text))
+		if !errors.Is(err, journal.ErrNothing) {
+			return rec, string(text), err
+		}
+		if v.Text == missing {
+			return rec, "", errLostText
+		}
+		missing = v.Text // a newer version may have just replaced it
+	}
+}

@@ -1,0 +1,167 @@
+package classes
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"maps"
+	"slices"
+
+	"quorumlab/server/internal/coursework/assignments"
+)
+
+func homeworkName(id string) string { return "homework." + id }
+
+// Course is the [assignments.Courses] of this store.
+func (s Store) Course(ctx context.Context, id string) (assignments.Course, error) {
+	switch c, err := s.stored(ctx, id); {
+	case errors.Is(err, ErrGone):
+		return nil, assignments.ErrGone
+	case errors.Is(err, ErrDamaged):
+		return nil, assignments.ErrDamaged
+	case err != nil:
+		return nil, err
+	default:
+		return c, nil
+	}
+}
+
+// assignments returns a store that doesn't read the class again, and to which no other class's homework exists.
+func (c *class) assignments() assignments.Store {
+	store := c.store.Assignments
+	store.Courses = func(_ context.Context, id string) (assignments.Course, error) {
+		if id != c.id {
+			return nil, errNoHomework
+		}
+		return c, nil
+	}
+	return store
+}
+
+// homeworkIDs includes assignments that were deleted, or never stored because of a crash.
+func (c *class) homeworkIDs(ctx context.Context) ([]string, error) {
+	all, err := readAll[struct{}](ctx, c, homeworkName("*"))
+	return slices.Sorted(maps.Keys(all)), err
+}
+
+func (c *class) homework(ctx context.Context, id string) (Homework, error) {
+	about, err := c.assignments().About(ctx, assignments.Request{ID: id})
+	if err != nil || about.Course != c.id {
+		return Homework{}, cmp.Or(ignore(err, assignments.ErrGone, assignments.ErrDamaged), errNoHomework)
+	}
+	return asHomework(about), nil
+}
+
+func asHomework(a assignments.About) Homework {
+	return Homework{ID: a.ID, Work: a.Work, Title: a.Title, Created: a.Created, Due: a.Due}
+}
+
+// allHomework lists the homework, oldest first.
+func (c *class) allHomework(ctx context.Context) (all []Homework, _ error) {
+	ids, err := c.homeworkIDs(ctx)
+	for _, id := range ids {
+		h, err := c.homework(ctx, id)
+		if err == nil {
+			all = append(all, h)
+		} else if !errors.Is(err, errNoHomework) {
+			return nil, err
+		}
+	}
+	slices.SortStableFunc(all, func(a, b Homework) int { return cmp.Compare(a.Created, b.Created) })
+	return all, err
+}
+
+// Assign adds homework, unless the class has the same work with the same deadline.
+func (s Store) Assign(ctx context.Context, r Request) (Homework, error) {
+	c, err := s.taught(ctx, r)
+	if err != nil {
+		return Homework{}, err
+	}
+	defer s.Locks.lock(c.id)()
+	all, err := c.allHomework(ctx)
+	if i := slices.IndexFunc(all, func(h Homework) bool { return h.Work == r.Work && h.Due == r.Due }); i >= 0 {
+		return all[i], nil
+	}
+	if err != nil || len(all) >= HomeworkMax {
+		return Homework{}, cmp.Or(err, errHomework)
+	}
+	announce := func(id string) error { return put(ctx, c, homeworkName(id), struct{}{}) }
+	about, err := c.assignments().CreateHomework(ctx, c.id, r.Work, r.Due, announce)
+	if err != nil {
+		return Homework{}, err
+	}
+	return asHomework(about), c.addNews(ctx)
+}
+
+// addNews makes the students' open pages fetch their homework again. If a crash comes first, they do so within a minute anyway.
+func (c *class) addNews(ctx context.Context) error {
+	return c.edit(ctx, func() error {
+		c.News++
+		return nil
+	})
+}
+
+// DropHomework purges the grades of an assignment that has been deleted.
+func (c *class) DropHomework(ctx context.Context, id string) error {
+	if err := c.forget(ctx, gradeName("*", id)); err != nil {
+		return err
+	}
+	return c.forget(ctx, homeworkName(id))
+}
+
+// Home returns a student's homework and released grades.
+func (s Store) Home(ctx context.Context, r Request) (home Home, _ error) {
+	c, err := s.current(ctx, r.ID)
+	if err != nil {
+		return home, err
+	}
+	home.Homework = []OwnHomework{}
+	home.Status, err = c.status(ctx, r.Key)
+	if err != nil || home.State != Admitted {
+		return home, err
+	}
+	all, err := c.allHomework(ctx)
+	for _, h := range all {
+		own, err := c.ownHomework(ctx, h, home.Student)
+		if err != nil {
+			return Home{}, err
+		}
+		home.Homework = append(home.Homework, own)
+	}
+	return home, err
+}
+
+func (c *class) ownHomework(ctx context.Context, h Homework, student string) (OwnHomework, error) {
+	work, errWork := c.receipts(ctx, h.ID, student)
+	review, errReview := c.review(ctx, h.ID, student)
+	if err := errors.Join(errWork, errReview); err != nil {
+		return OwnHomework{}, err
+	}
+	at := func(r *assignments.Receipt) int64 { return cmp.Or(r, &assignments.Receipt{}).At }
+	own := OwnHomework{Homework: h, Drafted: at(work.Draft), OnTime: at(work.OnTime), Late: at(work.Late), Grade: review.Released}
+	if own.Grade == nil {
+		return own, nil
+	}
+	if graded := submissionWith(work.Student, own.Grade.SHA256); graded != nil {
+		own.GradedAttempt = graded.Attempt
+	}
+	if c.now() <= h.Due { // decided on reading, so that it follows a change of the deadline
+		own.Grade.Score = Score{SHA256: own.Grade.SHA256, Points: own.Grade.Points, Of: own.Grade.Of}
+		own.Grade.Withheld = true
+	}
+	return own, nil
+}
+
+func (c *class) receipts(ctx context.Context, homework, student string) (assignments.Own, error) {
+	return c.assignments().Receipts(ctx, homework, assignments.Member{Student: student, Rows: c.RowsOf(student)})
+}
+
+// submissionWith returns a student's submission with that hash, or nil.
+func submissionWith(work assignments.Student, sha256 string) *assignments.Receipt {
+	for _, r := range []*assignments.Receipt{work.OnTime, work.Late} {
+		if r != nil && r.SHA256 == sha256 {
+			return r
+		}
+	}
+	return nil
+}

@@ -1,0 +1,225 @@
+package classes
+
+// web/src/clients/class-client/model.ts has the same messages.
+
+// A Request has the members of every request. The package comment lists those that each verb uses.
+type Request struct {
+	ID     string `json:"id,omitempty"`
+	Key    string `json:"key,omitempty"`
+	Code   string `json:"code,omitempty"`
+	Access string `json:"access,omitempty"`
+
+	Name     string `json:"name,omitempty"`
+	TermEnds int64  `json:"termEnds,omitempty"`
+	Deletes  int64  `json:"deletes,omitempty"`
+	Open     *bool  `json:"open,omitempty"`
+
+	Student string `json:"student,omitempty"`
+	Into    string `json:"into,omitempty"`
+	Lost    bool   `json:"lost,omitempty"`
+
+	Meeting  string `json:"meeting,omitempty"`
+	Index    int    `json:"index,omitempty"`
+	Column   Column `json:"column,omitzero"`
+	Columns  int    `json:"columns,omitempty"`
+	Headline string `json:"headline,omitempty"`
+
+	Participants bool `json:"participants,omitempty"` // Results lists them even for a saved meeting, for its replays
+
+	Work     string           `json:"work,omitempty"`
+	Due      int64            `json:"due,omitempty"`
+	Homework string           `json:"homework,omitempty"`
+	Comment  string           `json:"comment,omitempty"`
+	Scores   map[string]Score `json:"scores,omitempty"` // by student
+}
+
+// About is what every member of a class can read.
+type About struct {
+	ID       string `json:"id"`
+	Name     string `json:"name"`
+	Code     string `json:"code"`
+	Created  int64  `json:"created"`
+	TermEnds int64  `json:"termEnds"`
+	Deletes  int64  `json:"deletes"`
+	Now      int64  `json:"now"`
+	Live     string `json:"live,omitempty"` // the meeting in progress
+	News     int    `json:"news,omitempty"` // grows with each new assignment and each release
+}
+
+// Created is a new class with its teacher's key.
+type Created struct {
+	About
+	Key string `json:"key"`
+}
+
+// A Row is a name that was entered on one device.
+type Row struct {
+	Student string `json:"student"`
+	Name    string `json:"name"`
+	Joined  int64  `json:"joined"`
+}
+
+// A Student is a row with those that were merged into it.
+type Student struct {
+	Row
+	Merged []Row `json:"merged,omitempty"`
+}
+
+// A JoinRequest is a row that the teacher has to decide about.
+type JoinRequest struct {
+	Row
+	Digits   string `json:"digits"`
+	Namesake string `json:"namesake,omitempty"` // a student with the same name
+	Admitted bool   `json:"admitted,omitempty"` // while joining was open; it is listed only because of the namesake
+}
+
+// A Roster lists the students in the order in which they joined.
+type Roster struct {
+	About
+	Open       bool          `json:"open"`
+	DeletesMax int64         `json:"deletesMax"`
+	Students   []Student     `json:"students"`
+	Requests   []JoinRequest `json:"requests"`
+}
+
+// An Overview adds the meetings and the homework, oldest first.
+type Overview struct {
+	Roster
+	Meetings []Meeting        `json:"meetings"`
+	Homework []HomeworkStatus `json:"homework"`
+	Damage   []string         `json:"damage,omitempty"` // a sentence for each kind of loss
+}
+
+// A Topic is something that a meeting covered.
+type Topic struct {
+	Plan  string `json:"plan"`
+	Title string `json:"title"`
+}
+
+// A Meeting is one room of a class.
+type Meeting struct {
+	ID       string   `json:"id"`
+	Topics   []Topic  `json:"topics"`
+	Started  int64    `json:"started"`
+	Ended    int64    `json:"ended,omitempty"`
+	Present  []string `json:"present"` // students; stored as rows, in the order in which they entered
+	Saved    bool     `json:"saved"`   // its results no longer depend on its room
+	Headline string   `json:"headline,omitempty"`
+}
+
+// A Column is the results of one poll, round or challenge.
+type Column struct {
+	Kind     string          `json:"kind"`
+	Title    string          `json:"title"`
+	Summary  string          `json:"summary"`
+	Share    float64         `json:"share"`
+	Headings []string        `json:"headings"`
+	Counts   bool            `json:"counts"` // toward the meeting's total
+	Blank    string          `json:"blank"`  // in place of a missing cell
+	Cells    map[string]Cell `json:"cells"`  // sent by participant number, stored by row, and returned by student
+}
+
+// A Cell is one student's result.
+type Cell struct {
+	Verdict string `json:"verdict"`
+	Text    string `json:"text"`
+	Aside   string `json:"aside,omitempty"`
+	Values  []any  `json:"values"`
+}
+
+// Results are a meeting's saved columns or, until there are any, the student of each participant number.
+type Results struct {
+	Columns      []Column       `json:"columns"`
+	Participants map[int]string `json:"participants"`
+}
+
+// Homework is an assignment of a class.
+type Homework struct {
+	ID      string `json:"id"`
+	Work    string `json:"work"`
+	Title   string `json:"title"`
+	Created int64  `json:"created"`
+	Due     int64  `json:"due"`
+}
+
+// HomeworkStatus is the teacher's summary of one assignment.
+type HomeworkStatus struct {
+	Homework
+	HandedIn int    `json:"handedIn"`
+	ToReview int    `json:"toReview"`           // submissions that count, and have no released grade
+	Released int64  `json:"released,omitempty"` // the time of the last release
+	Revision string `json:"revision"`           // changes with the submissions, comments and grades
+}
+
+// A Score is a grade as the teacher releases it.
+type Score struct {
+	SHA256 string  `json:"sha256"` // of the submission; "" if there is none
+	Points float64 `json:"points"`
+	Of     float64 `json:"of"`
+	Parts  []Part  `json:"parts,omitempty"`
+	Note   string  `json:"note,omitempty"`
+	Replay string  `json:"replay,omitempty"` // a link to the first failing run
+
+	// GradedWith identifies the grader and the spec. The gradebook grades the work again if its own differ, or if this is "".
+	GradedWith string `json:"gradedWith,omitempty"`
+}
+
+// A Part is one check or question of a Score.
+type Part struct {
+	Title  string  `json:"title"`
+	Passed bool    `json:"passed"`
+	Points float64 `json:"points"`
+	Of     float64 `json:"of"`
+	Text   string  `json:"text"`
+}
+
+// A Grade is a released Score. Only another release changes it.
+type Grade struct {
+	Score
+	At       int64  `json:"at"`
+	Comment  string `json:"comment,omitempty"`
+	Withheld bool   `json:"withheld,omitempty"` // Parts, Note and Replay are left out until the deadline
+}
+
+// A Review is what the teacher has said about one student's homework.
+type Review struct {
+	Comment  string `json:"comment,omitempty"` // for the next release
+	Released *Grade `json:"released,omitempty"`
+}
+
+// A State says whether a row is in the class.
+type State string
+
+// The states.
+const (
+	Waiting  State = "waiting"
+	Refused  State = "refused"
+	Admitted State = "admitted"
+)
+
+// Status is where a student stands. Student and About are set only if they are admitted.
+type Status struct {
+	ID        string `json:"id"`
+	ClassName string `json:"className"`
+	State     State  `json:"state"`
+	Name      string `json:"name"`
+	Digits    string `json:"digits"`
+	Student   string `json:"student,omitempty"`
+	About     *About `json:"about,omitempty"`
+}
+
+// Home is a student's homework and grades.
+type Home struct {
+	Status
+	Homework []OwnHomework `json:"homework"`
+}
+
+// OwnHomework has the times of a student's draft and submissions, and their grade.
+type OwnHomework struct {
+	Homework
+	Drafted       int64  `json:"drafted,omitempty"`
+	OnTime        int64  `json:"onTime,omitempty"`
+	Late          int64  `json:"late,omitempty"`
+	Grade         *Grade `json:"grade,omitempty"`
+	GradedAttempt int    `json:"gradedAttempt,omitempty"` // 0 if a newer submission has replaced the graded one
+}

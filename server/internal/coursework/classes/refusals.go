@@ -1,0 +1,81 @@
+package classes
+
+import (
+	"fmt"
+	"net/http"
+
+	"quorumlab/protocols/play/roomlog"
+	"quorumlab/server/internal/coursework/assignments"
+)
+
+// Limits of one class.
+const (
+	StudentsMax = roomlog.ParticipantsMax - 1 // a room also has the teacher
+	WaitingMax  = 50
+	MeetingsMax = 100
+	HomeworkMax = 50
+	CommentMax  = 2000 // characters
+
+	rowsMax     = 1000      // with merged and deleted ones; the journal reads at most 1,023 documents at once
+	devicesMax  = 30        // rows of one student
+	columnsMax  = 200       // of one meeting
+	topicsMax   = 10        // that one meeting lists
+	titleMax    = 300       // characters of a topic or a headline
+	scoresMax   = 50        // in one request
+	documentMax = 124 << 10 // bytes; a NATS server may limit messages to 128 KiB
+)
+
+func refusal(status int, code, format string, v ...any) error {
+	return assignments.Refusal{Status: status, Code: code, Say: fmt.Sprintf(format, v...)}
+}
+
+func malformed(format string, v ...any) error {
+	return refusal(http.StatusBadRequest, "malformed", format, v...)
+}
+
+func limit(format string, v ...any) error { return refusal(http.StatusConflict, "limit", format, v...) }
+
+// Refusals that other packages tell apart.
+var (
+	ErrGone    = refusal(http.StatusNotFound, "gone", "This class doesn't exist. It was deleted, or the link is incomplete.")
+	ErrExpired = refusal(http.StatusNotFound, "expired", "This class has expired. The site administrator can still restore it for a few days.")
+	ErrDamaged = refusal(http.StatusConflict, "damaged",
+		"A storage failure on the server damaged this class. Ask the site administrator to restore a backup.")
+	errStudentKey = refusal(http.StatusForbidden, "pass",
+		"This device is not in the class. Your teacher has replaced it or removed you, or the link is incomplete. Join with the class code.")
+	ErrRoomGone = refusal(http.StatusNotFound, "gone", "This meeting's room no longer exists.")
+	ErrTooLarge = refusal(http.StatusRequestEntityTooLarge, "limit",
+		"This is too large to store: a grade or a column of results can have at most %d KiB.", documentMax>>10)
+)
+
+var (
+	errTeacherKey = refusal(http.StatusForbidden, "pass", "Only the teacher can do this. This private link is incomplete or has been "+
+		"replaced. Open the latest one, or ask the site administrator for a new one.")
+	errNotAdmitted = refusal(http.StatusForbidden, "pass", "Your teacher has not admitted you to this class.")
+	errNotLive     = refusal(http.StatusNotFound, "no meeting", "This class is not meeting now.")
+	errReplaced    = refusal(http.StatusConflict, "stale", "A student has handed in new work since it was graded. Release the grades again.")
+
+	errClassName  = malformed("Enter a name for the class, of at most %d visible characters.", assignments.NameMax)
+	errTermPast   = malformed("The end of the term has already passed. Choose a later date.")
+	errSooner     = malformed("The deletion date can only be postponed. To remove the work now, delete the class.")
+	errNoStudent  = malformed("This student is not in the class. They may just have been merged or deleted.")
+	errNotWaiting = malformed("This student has already been admitted. To remove them, delete them from the roster.")
+	errSelfMerge  = malformed("Choose two different students to merge.")
+	errNoMeeting  = malformed("This class has no such meeting.")
+	errNotEnded   = malformed("A meeting's results can be saved only after it has ended.")
+	errUnsaved    = malformed("Some of this meeting's columns are not stored yet. Save them again.")
+	errNoHomework = malformed("This class has no such homework.")
+	errPoints     = malformed("A grade's points must be between 0 and its maximum.")
+
+	errTermLong = limit("A term can last at most a year. Choose an earlier date, and create a new class for the next term.")
+	errKeptLong = limit("The deletion date can be postponed by up to a year. Choose an earlier date, and extend it again later.")
+	errStudents = limit("This class has reached its limit of %d students. The teacher can delete or merge some.", StudentsMax)
+	errWaiting  = limit("%d people are already waiting to join. Ask your teacher to admit them, and try again.", WaitingMax)
+	errRows     = limit("This class has reached its limit of %d joins, including merged and deleted students. Tell your teacher.", rowsMax)
+	errDevices  = limit("One student can have at most %d merged rows. Ask them to use their private link.", devicesMax)
+	errMeetings = limit("This class has reached its limit of %d meetings. Create a new class to continue.", MeetingsMax)
+	errHomework = limit("This class has reached its limit of %d assignments. Delete one, or create a new class.", HomeworkMax)
+	errColumns  = limit("A meeting can keep at most %d polls, rounds and challenges.", columnsMax)
+	errComment  = limit("A comment can have at most %d characters.", CommentMax)
+	errScores   = limit("A request can release at most %d grades.", scoresMax)
+)

@@ -1,0 +1,131 @@
+package classes
+
+import (
+	"cmp"
+	"context"
+	"encoding/hex"
+	"maps"
+	"regexp"
+	"slices"
+
+	"quorumlab/server/internal/coursework/assignments"
+)
+
+// A row is the document of a name that was entered on one device.
+type row struct {
+	Name    string `json:"name"`
+	Joined  int64  `json:"joined"`
+	KeyHash []byte `json:"keyHash"`
+	Digits  string `json:"digits"`
+	State   State  `json:"state"`             // a merged row has its student's state instead
+	Checked bool   `json:"checked,omitempty"` // the teacher has said that it is a student of its own
+}
+
+var rowID = regexp.MustCompile(`^[0-9a-f]{24}$`)
+
+func rowName(id string) string { return "student." + id }
+
+func (c *class) rowOf(key string) string { return hex.EncodeToString(hash(c.id + " " + key)[:12]) }
+
+// row returns errNoStudent for a row that doesn't exist or is being deleted.
+func (c *class) row(ctx context.Context, id string) (row, error) {
+	if r, ok := c.rows[id]; ok {
+		return r, nil
+	}
+	if !rowID.MatchString(id) || slices.Contains(c.merges.Deleting, id) {
+		return row{}, errNoStudent
+	}
+	d, err := read[row](ctx, c, rowName(id))
+	if err == nil && !d.found {
+		err = errNoStudent
+	}
+	return d.value, err
+}
+
+// readRows sets c.rows, and returns their IDs in the order in which they joined.
+func (c *class) readRows(ctx context.Context) (ids []string, err error) {
+	c.rows, err = readAll[row](ctx, c, rowName("*"))
+	for _, id := range c.merges.Deleting {
+		delete(c.rows, id)
+	}
+	return slices.SortedFunc(maps.Keys(c.rows), func(a, b string) int {
+		return cmp.Or(cmp.Compare(c.rows[a].Joined, c.rows[b].Joined), cmp.Compare(a, b))
+	}), err
+}
+
+func (c *class) editRow(ctx context.Context, id string, edit func(*row) error) error {
+	if _, err := c.row(ctx, id); err != nil {
+		return err
+	}
+	_, err := update(ctx, c, rowName(id), func(d *document[row]) error {
+		if !d.found {
+			return errNoStudent
+		}
+		return edit(&d.value)
+	})
+	return err
+}
+
+// identify returns the row of a student's key, and that of their student.
+func (c *class) identify(ctx context.Context, key string) (own, student row, err error) {
+	id := c.rowOf(key)
+	own, err = c.row(ctx, id)
+	student = own
+	if err == nil && c.merges.studentOf(id) != id {
+		student, err = c.row(ctx, c.merges.studentOf(id))
+	}
+	if err != nil || !opens(key, own.KeyHash) || c.merges.isLost(id) {
+		return row{}, row{}, cmp.Or(ignore(err, errNoStudent), errStudentKey)
+	}
+	return own, student, nil
+}
+
+func (c *class) MemberWith(ctx context.Context, key string) (assignments.Member, string, error) {
+	_, student, err := c.identify(ctx, key)
+	if student.State != Admitted {
+		return assignments.Member{}, "", cmp.Or(err, errNotAdmitted)
+	}
+	own := c.rowOf(key)
+	return c.asMember(c.merges.studentOf(own), student), own, nil
+}
+
+// member returns an admitted student by their ID.
+func (c *class) member(ctx context.Context, id string) (assignments.Member, error) {
+	r, err := c.row(ctx, id)
+	if !c.isStudent(id, r) {
+		return assignments.Member{}, cmp.Or(err, errNoStudent)
+	}
+	return c.asMember(id, r), nil
+}
+
+func (c *class) Members(ctx context.Context) (all []assignments.Member, _ error) {
+	ids, err := c.readRows(ctx)
+	for _, id := range ids {
+		if c.isStudent(id, c.rows[id]) {
+			all = append(all, c.asMember(id, c.rows[id]))
+		}
+	}
+	return all, err
+}
+
+func (c *class) RowsOf(student string) []string { return c.merges.rowsOf(student) }
+
+func (c *class) isStudent(id string, r row) bool {
+	return r.State == Admitted && c.merges.studentOf(id) == id
+}
+
+func (c *class) asMember(id string, r row) assignments.Member {
+	return assignments.Member{Student: id, Name: r.Name, Joined: r.Joined, Rows: c.RowsOf(id)}
+}
+
+// studentsByRow returns the student that each admitted row belongs to.
+func (c *class) studentsByRow(ctx context.Context) (map[string]string, error) {
+	members, err := c.Members(ctx)
+	students := map[string]string{}
+	for _, m := range members {
+		for _, id := range m.Rows {
+			students[id] = m.Student
+		}
+	}
+	return students, err
+}

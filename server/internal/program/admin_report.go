@@ -1,0 +1,126 @@
+package program
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io"
+	"slices"
+	"strconv"
+	"strings"
+	"text/tabwriter"
+	"time"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
+	"quorumlab/server/internal/storage/admin"
+)
+
+func storageSize(bytes int64) string {
+	size := float64(bytes) / 1000
+	for _, unit := range []string{"kB", "MB"} {
+		if size < 1000 {
+			return fmt.Sprintf("%.1f %s", size, unit)
+		}
+		size /= 1000
+	}
+	return fmt.Sprintf("%.1f GB", size)
+}
+
+func localDate(t time.Time) string {
+	if t.IsZero() {
+		return "-"
+	}
+	return t.Local().Format(time.DateOnly)
+}
+
+func itemName(i admin.Item) string {
+	if i.Title == "" {
+		return i.Kind + " " + i.ID
+	}
+	return fmt.Sprintf("%s %s (%s)", i.Kind, i.ID, engine.Plain(i.Title))
+}
+
+// printListing prints the largest items first.
+func printListing(w io.Writer, l admin.Listing) error {
+	slices.SortStableFunc(l.Items, func(a, b admin.Item) int { return cmp.Compare(b.Bytes, a.Bytes) })
+	table := tabwriter.NewWriter(w, 0, 0, 2, ' ', 0)
+	fmt.Fprintln(table, "ID\tKIND\tSTATE\tSIZE\tSTUDENTS\tCREATED\tDUE\tEXPIRES\tTITLE OR CODE")
+	for _, i := range l.Items {
+		students := "-"
+		if i.Kind != admin.Room {
+			students = strconv.Itoa(i.Students)
+		}
+		if i.Class != "" {
+			i.Title = strings.TrimSpace(i.Title + " (in class " + i.Class + ")")
+		}
+		fmt.Fprintf(table, "%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\t%s\n",
+			i.ID, i.Kind, i.State(), storageSize(i.Bytes), students,
+			localDate(i.Created), localDate(i.Due), localDate(i.Expires), engine.Plain(i.Title))
+	}
+	fmt.Fprintf(table, "\nClasses and assignments use %s, rooms %s and the rooms' engines %s.\n",
+		storageSize(l.Usage["coursework"]), storageSize(l.Usage["rooms"]), storageSize(l.Usage["engines"]))
+	if l.Free != nil {
+		fmt.Fprintf(table, "The disk has %s free.\n", storageSize(int64(*l.Free)))
+	}
+	return table.Flush()
+}
+
+func printChange(w io.Writer, verb string, i admin.Item, site string) {
+	switch verb {
+	case "delete":
+		fmt.Fprintf(w, "Deleted %s.\n", itemName(i))
+	case "extend":
+		fmt.Fprintf(w, "Keeping %s until %s.\n", itemName(i), localDate(i.Expires))
+	case "teacher-link":
+		fmt.Fprintf(w, "The old teacher link for %s no longer works.\n", itemName(i))
+		fmt.Fprintf(w, "Send this one only to the teacher, who should save it in place of the old one:\n%s%s\n", site, i.Link)
+		if i.Hidden {
+			fmt.Fprintf(w, "The %s has expired. Run `quorumlab admin extend` before the teacher opens it.\n", i.Kind)
+		}
+	}
+}
+
+// printVerdict returns an error if anything is damaged.
+func printVerdict(w io.Writer, v admin.Verdict) error {
+	for _, fault := range v.Faults {
+		fmt.Fprintln(w, fault)
+	}
+	kinds, lost := map[string]int{}, false
+	for _, i := range v.Items {
+		kinds[i.Kind]++
+		if len(i.Damage) > 0 {
+			lost = true
+			fmt.Fprintf(w, "In %s:\n", itemName(i))
+		}
+		for _, loss := range i.Damage {
+			fmt.Fprintln(w, "  "+engine.Plain(loss))
+		}
+	}
+	fmt.Fprintf(w, "Checked %s, %s and %s.\n", say.Count(kinds[admin.Class], "class", "classes"),
+		say.Count(kinds[admin.Assignment], "assignment", "assignments"), say.Count(kinds[admin.Room], "room", "rooms"))
+	if v.External {
+		fmt.Fprintln(w, "The files of the external NATS servers, and the rooms' logs in them, were not checked.")
+	}
+	switch {
+	case len(v.Faults) > 0:
+		return errors.New("the store is damaged; check the disk, and run `quorumlab admin repair`")
+	case lost:
+		return errors.New("the data above is lost, and everything else is intact. The teachers see this too. " +
+			"Students can restore a submission by handing it in again; anything else needs a backup")
+	}
+	fmt.Fprintln(w, "No damage found.")
+	return nil
+}
+
+// printFileFaults reports on a store that is not running, and returns an error if it is damaged.
+func printFileFaults(w io.Writer, faults []string) error {
+	for _, fault := range faults {
+		fmt.Fprintln(w, fault)
+	}
+	if len(faults) > 0 {
+		return errors.New("the store is damaged; start the server to repair it, and then verify it again to see whose work is affected")
+	}
+	fmt.Fprintln(w, "No damage found in the files. To check that each receipt has its submission, start the server and verify it again.")
+	return nil
+}

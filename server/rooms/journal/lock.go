@@ -1,0 +1,44 @@
+package journal
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+
+	"quorumlab/server/internal/storage/filestore"
+)
+
+const lockFile = "lock"
+
+// lock keeps other processes out of a directory until this one ends or closes the file.
+func lock(dir string) (*os.File, error) {
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return nil, err
+	}
+	f, err := os.OpenFile(filepath.Join(dir, lockFile), os.O_CREATE|os.O_RDWR, 0o600)
+	if err != nil {
+		return nil, err
+	}
+	if err := filestore.TryLock(f); err != nil {
+		f.Close()
+		return nil, fmt.Errorf("%s is locked by another process; stop it or use a different directory (%w)", dir, err)
+	}
+	return f, nil
+}
+
+// isLocked reports whether a journal is open in a directory.
+func isLocked(dir string) bool {
+	f, err := os.Open(filepath.Join(dir, lockFile))
+	if err != nil {
+		return false
+	}
+	defer f.Close()
+	return filestore.TryLock(f) != nil
+}
+
+// isInPlace reports whether an open file still has its name.
+func isInPlace(f *os.File) bool {
+	opened, errOpened := f.Stat()
+	named, errNamed := os.Stat(f.Name())
+	return errOpened == nil && errNamed == nil && os.SameFile(opened, named)
+}

@@ -1,0 +1,151 @@
+// Package faults groups a run's actions into faults and repairs, describes them, and says how to undo those that last.
+package faults
+
+import (
+	"slices"
+	"strings"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/scenario"
+	"quorumlab/protocols/sim"
+	"quorumlab/wasm/internal/explain/sandbox"
+)
+
+// A Change is one fault or one repair: an incident, a click, or the lines that together split the network.
+type Change struct {
+	At      engine.Time
+	Actions []int    // indexes of the run's actions, in order; never empty
+	Lines   []string // of those actions
+	Repair  bool
+
+	// Mark is the incident's chapter line, or nil if the actions are not an incident.
+	Mark *scenario.Mark
+
+	// Ends are the indexes of the earlier faults that a repair ends, wholly or in part.
+	Ends []int
+	// open are those of a fault's lines that no later change has ended.
+	open []string
+	// interrupted says that a later change has ended one of them.
+	interrupted bool
+}
+
+// A Run is a run's actions, as faults and repairs. Actions that are neither, such as loads and commands, are left out.
+type Run struct {
+	Changes []Change // in the order of their first actions
+
+	setup []string // the lines that shape the healthy cluster, although they look like faults
+}
+
+// Of groups the actions of a run of a protocol.
+func Of(p *engine.Protocol, actions []sim.Placed, marks []scenario.Mark) *Run {
+	r := &Run{}
+	for i, a := range actions {
+		line := sim.Line(a.Action)
+		mark := incidentOf(marks, i)
+		switch {
+		case mark != nil && mark.First == i:
+			in := scenario.FindIncident(p, mark.Incident)
+			r.Changes = append(r.Changes, Change{At: a.At.At, Mark: mark, Repair: in != nil && in.Repairs})
+			r.Changes[len(r.Changes)-1].add(i, line)
+		case mark != nil:
+			r.Changes[len(r.Changes)-1].add(i, line)
+		case a.At.At == 0 && isSetup(p, line):
+			r.setup = append(r.setup, line)
+		default:
+			r.addPlain(i, a.At.At, line)
+		}
+	}
+	r.pair()
+	return r
+}
+
+// Count returns the number of faults.
+func (r *Run) Count() (n int) {
+	for i := range r.Changes {
+		if !r.Changes[i].Repair {
+			n++
+		}
+	}
+	return n
+}
+
+func (c *Change) add(action int, line string) {
+	c.Actions = append(c.Actions, action)
+	c.Lines = append(c.Lines, line)
+}
+
+// incidentOf returns the incident that an action belongs to, or nil.
+func incidentOf(marks []scenario.Mark, action int) *scenario.Mark {
+	for i := range marks {
+		if m := &marks[i]; m.Incident != "" && m.First <= action && action < m.First+m.Count {
+			return m
+		}
+	}
+	return nil
+}
+
+// isSetup reports whether a line at time 0 describes the network, or is of a kind that the protocol's sandbox starts with.
+func isSetup(p *engine.Protocol, line string) bool {
+	verb := verbOf(line)
+	return verb == "link" || strings.Contains(sandbox.Of(p).Scenario, "\n"+verb+" ")
+}
+
+// addPlain adds an action that is no part of an incident, if it is a fault or a repair.
+func (r *Run) addPlain(action int, at engine.Time, line string) {
+	verb := verbOf(line)
+	repair := r.restores(line)
+	if !repair && !engine.IsFault(engine.Moment{Name: verb}) && verb != "fail" {
+		return
+	}
+	for i := len(r.Changes) - 1; i >= 0 && r.Changes[i].At == at; i-- {
+		c := &r.Changes[i]
+		sameDirection := c.Repair == repair || verb == "release" && !c.Repair // a hold that ends at once only selects messages
+		if c.Mark == nil && sameDirection && familyOf(verb) != "" && familyOf(verb) == familyOf(verbOf(c.Lines[0])) {
+			c.add(action, line)
+			return
+		}
+	}
+	r.Changes = append(r.Changes, Change{At: at, Actions: []int{action}, Lines: []string{line}, Repair: repair})
+}
+
+// familyOf names the actions that are one change if they happen at the same time. It returns "" for an action that stands alone.
+func familyOf(verb string) string {
+	switch verb {
+	case "cut", "link", "heal":
+		return verb
+	case "hold", "release", "drop", "delay", "duplicate":
+		return "messages"
+	}
+	return ""
+}
+
+// restores reports whether a line ends a fault.
+func (r *Run) restores(line string) bool {
+	switch verb := verbOf(line); verb {
+	case "slow":
+		return valueOf(line, "speed") == "100%"
+	case "link":
+		return line == normalLink(line) || slices.Contains(r.setup, line)
+	case "skew":
+		return line == r.normalClock(subjectOf(line))
+	default:
+		return engine.IsRepair(engine.Moment{Name: verb})
+	}
+}
+
+func verbOf(line string) string {
+	verb, _, _ := strings.Cut(line, " ")
+	return verb
+}
+
+// subjectOf returns a line's first argument.
+func subjectOf(line string) string {
+	_, rest, _ := strings.Cut(line, " ")
+	return verbOf(rest)
+}
+
+// valueOf returns the value of one of a line's settings, or "".
+func valueOf(line, key string) string {
+	_, rest, _ := strings.Cut(line, " "+key+"=")
+	return verbOf(rest)
+}

@@ -1,0 +1,94 @@
+package faults_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"quorumlab/protocols/engine"
+	raftsmall "quorumlab/protocols/models/raft-small"
+	"quorumlab/protocols/scenario"
+	"quorumlab/protocols/sim"
+	"quorumlab/wasm/internal/explain/faults"
+)
+
+// play runs some lines, which are separated by semicolons, on five servers.
+func play(t *testing.T, lines string) (*faults.Run, *sim.World) {
+	t.Helper()
+	p := &raftsmall.Protocol
+	text := "cluster raft-small server=5\nlink n4 n5 latency=30ms\nrun 1s\n" + strings.ReplaceAll(lines, "; ", "\n") + "\n"
+	script, err := scenario.Parse(text, func(string) *engine.Protocol { return p })
+	if err != nil {
+		t.Fatal(err)
+	}
+	result, err := scenario.Run(script)
+	if err != nil || !result.OK() {
+		t.Fatalf("%s: %v %v", lines, err, result.Failures())
+	}
+	rec := result.Main().Recording()
+	return faults.Of(p, rec.Actions(), result.Main().Marks()), rec.Head()
+}
+
+func TestActionsAreGroupedAndDescribed(t *testing.T) {
+	for lines, want := range map[string]string{
+		"crash n1; crash n2; run 1s; restart n1":                      "n1 crashes | n2 crashes | repair: n1 restarts",
+		"cut n2 n1; cut n3 n1; run 1s; cut n4 n5 both=true":           "Messages from n2 and n3 stop reaching n1 | The link between n4 and n5 is cut",
+		"cut n1 n2 both=true; cut n1 n3 both=true; run 1s; heal":      "The network splits: n1 cannot reach n2 and n3 | repair: The network heals",
+		"partition n1 | n2 n3; run 1s; heal n1 n2":                    "The network splits: n1 cannot reach n2 and n3 | repair: The link between n1 and n2 heals",
+		"pause n1 for=2s; run 1s; resume n1":                          "n1 pauses | repair: n1 resumes",
+		"pause n1 for=2s; command n2 campaign":                        "n1 pauses for 2 s",
+		"slow n1 speed=10%; run 1s; slow n1 speed=100%":               "n1 runs at 10% of its speed | repair: n1 is back to full speed",
+		"hold from=n1; drop held from=n1; release from=n1":            "A message is dropped",
+		"hold from=n1; run 1s; release from=n1":                       "Messages are held back | repair: Held messages are released",
+		"link n1 n2 loss=50%; run 1s; link n1 n2":                     "The link from n1 to n2 drops 50% of its messages | repair: Link from n1 to n2 changes",
+		`chapter "Two fail" incident=two; crash n1; crash n2; run 1s`: "Two fail",
+	} {
+		run, _ := play(t, lines)
+		var got []string
+		for i := range run.Changes {
+			c := &run.Changes[i]
+			got = append(got, map[bool]string{true: "repair: "}[c.Repair]+faults.Describe([]*faults.Change{c}))
+		}
+		if strings.Join(got, " | ") != want {
+			t.Errorf("%s:\n got %s\nwant %s", lines, strings.Join(got, " | "), want)
+		}
+	}
+}
+
+func TestEveryLastingFaultHasItsRepair(t *testing.T) {
+	for lines, want := range map[string]string{
+		"crash n1; lose n2":             "Restart n1 and n2: restart n1; restart n2",
+		"pause n3":                      "Resume n3: resume n3",
+		"slow n1 speed=10%":             "Speed up n1: slow n1 speed=100%",
+		"isolate n1; isolate n2":        "Heal the network: heal",
+		"link n1 n2 loss=50% both=true": "Heal the network: link n1 n2 both=true",
+		"link n4 n5 latency=2s":         "Heal the network: link n4 n5 latency=30ms",
+		"hold from=n1":                  "Release the messages: release from=n1",
+		"skew n1 rate=200%":             "Correct the clocks: skew n1 rate=100%",
+		"skew n1 offset=2s":             "Correct the clocks: skew n1 offset=-2s",
+		"crash n1; pause n2; cut n3 n4": "Repair everything: restart n1; resume n2; heal",
+	} {
+		run, w := play(t, lines)
+		undo := run.Undo(w)
+		if got := undo.Title + ": " + strings.Join(undo.Lines, "; "); got != want {
+			t.Errorf("%s:\n got %s\nwant %s", lines, got, want)
+		}
+		repaired, w := play(t, lines+"; run 1s; "+strings.Join(undo.Lines, "; "))
+		if left := repaired.Undo(w).Lines; len(left) > 0 || repaired.Count() != run.Count() {
+			t.Errorf("%s: the repair leaves %q, and %d faults become %d", lines, left, run.Count(), repaired.Count())
+		}
+	}
+}
+
+func TestAFaultLastsUntilItsOwnRepair(t *testing.T) {
+	run, w := play(t, "crash n1; crash n2; pause n3 for=1s; isolate n4; run 2s; pause n5 for=9s; restart n1; heal; run 1s")
+	var lasting []string
+	for i, c := range run.Changes {
+		if !c.Repair && run.Lasts(i, w.Now()) {
+			lasting = append(lasting, c.Lines[0])
+		}
+	}
+	if want := []string{"crash n2", "pause n5 for=9s"}; !slices.Equal(lasting, want) {
+		t.Errorf("got %q, want %q", lasting, want)
+	}
+}

@@ -1,0 +1,94 @@
+package rerun
+
+import (
+	"slices"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/sim"
+	"quorumlab/wasm/internal/explain/faults"
+	"quorumlab/wasm/internal/explain/sandbox"
+	"quorumlab/wasm/internal/explain/story"
+)
+
+// A shift moves a run's first fault and every later action, and continues the run from there with another seed. A new seed for the whole
+// run would give the nodes other roles, so that the faults would miss.
+type shift struct {
+	delay engine.Duration
+	seed  int
+}
+
+// shiftsFor returns the shifts at which a fix must help too: within one message's latency, within a few round trips, and in other phases
+// of the load. A guess gets more of them. Switching a bug off needs none.
+func (s *Search) shiftsFor(fix *Fix) (shifts []shift) {
+	if fix.origin == fromBug {
+		return nil
+	}
+	cluster := &s.original.Script.Cluster
+	latency, settle := cluster.Options.Settings.Latency, sandbox.Settle(cluster.Protocol)
+	if latency.IsZero() {
+		latency = sim.DefaultSettings().Latency
+	}
+	hop := latency.Median()
+	delays := []engine.Duration{hop / 4, 3 * hop, settle / 7, settle / 3}
+	if fix.Guessed() {
+		delays = append(delays, hop, 7*hop, settle/11, settle*3/5)
+	}
+	for i, delay := range delays {
+		shifts = append(shifts, shift{delay, i + 1})
+	}
+	return shifts
+}
+
+// of returns a shifted copy of a run. Without a fault, it changes only the seed, at the last action.
+func (sh shift) of(o *Original, run *faults.Run) *Original {
+	moved := *o
+	moved.seed, moved.reseeded = sh.seed, len(o.Actions)-1
+	first := slices.IndexFunc(run.Changes, func(c faults.Change) bool { return !c.Repair })
+	if first < 0 {
+		return &moved
+	}
+	moved.reseeded = run.Changes[first].Actions[0]
+	moved.Actions, moved.Marks = slices.Clone(o.Actions), slices.Clone(o.Marks)
+	for i := moved.reseeded; i < len(moved.Actions); i++ {
+		moved.Actions[i].At.At += engine.Time(sh.delay)
+	}
+	for i := range moved.Marks {
+		if moved.Marks[i].First >= moved.reseeded {
+			moved.Marks[i].At.At += engine.Time(sh.delay)
+		}
+	}
+	moved.End += engine.Time(sh.delay)
+	return &moved
+}
+
+// checkCost is how many events' worth of the linearizability check an examined run does at a time.
+const checkCost = 1000
+
+// An examined run is a variation that is played to its end, and measured there.
+type examined struct {
+	*variation
+	extended bool
+	found    *story.Findings
+}
+
+// findings continues the run, and returns nil until it has been measured.
+func (e *examined) findings(budget *int) *story.Findings {
+	if e.found == nil {
+		if !e.act(budget) || !e.extended && !e.finish(budget) || e.extended && !e.run(e.take.Until, budget) {
+			return nil
+		}
+		*budget -= setupCost + len(e.world.Ops())/8
+		e.found = story.ExamineEnd(e.world, e.take.Until)
+	}
+	if !e.found.Check(checkCost) {
+		*budget -= checkCost
+		return nil
+	}
+	return e.found
+}
+
+// extend gives a run that has been measured the sandbox's time to settle once more.
+func (e *examined) extend() {
+	e.take.Until += engine.Time(sandbox.Settle(e.world.Protocol()))
+	e.extended, e.found = true, nil
+}

@@ -1,0 +1,236 @@
+package story
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/sim"
+	"quorumlab/wasm/internal/explain/faults"
+	"quorumlab/wasm/internal/explain/phrase"
+)
+
+// guessedMax is how many faults a card names without reruns.
+const guessedMax = 2
+
+// withCauses returns an outcome's steps with the faults and repairs that it needs, and without the other faults. While the reruns go
+// on, it has no fault at all. key is the event at which the outcome first shows.
+func (t *Teller) withCauses(o *Outcome, key sim.EventID) []Step {
+	q := t.inquiry()
+	var named []*faults.Change
+	var remarks []Step
+	shown := func(s Step, c *faults.Change) bool { return slices.Contains(named, c) }
+	switch {
+	case q.pending():
+		o.Pending = true
+	case q.gaveUp:
+		named = t.guess(q.run, key)
+		shown = func(Step, *faults.Change) bool { return true }
+	default:
+		named = q.changes(q.told())
+		if len(named) == 0 && o.Verdict == engine.Good { // an engine may say how the cluster rode out a fault
+			shown = func(s Step, _ *faults.Change) bool { return s.worded }
+		}
+		remarks = t.remarks(q)
+	}
+	steps := slices.DeleteFunc(slices.Clone(o.Steps), func(s Step) bool {
+		c, _ := t.changeAt(q.run, s.Event)
+		return t.blames(s) && c != nil && !c.Repair && !shown(s, c)
+	})
+	tells := func(s Step, c *faults.Change) bool {
+		at, whole := t.changeAt(q.run, s.Event)
+		return s.ofAction && at == c && whole
+	}
+	remarks = slices.DeleteFunc(remarks, func(remark Step) bool {
+		c, _ := t.changeAt(q.run, remark.Event)
+		return slices.ContainsFunc(steps, func(s Step) bool { return t.blames(s) && tells(s, c) })
+	})
+	untold := slices.DeleteFunc(slices.Clone(named), func(c *faults.Change) bool {
+		return slices.ContainsFunc(steps, func(s Step) bool { return tells(s, c) })
+	})
+	asides, untold := t.asides(q, untold)
+	return inOrder(slices.Concat(t.stepsOf(untold), asides, remarks, steps))
+}
+
+// asides returns a step for each of some changes that only a counter needs, and the other changes.
+func (t *Teller) asides(q *inquiry, changes []*faults.Change) (steps []Step, others []*faults.Change) {
+	others = slices.Clone(changes)
+	if q.found == nil {
+		return nil, others
+	}
+	for i, counter := range q.found.counterOf {
+		if counter == "" {
+			continue
+		}
+		if at := slices.Index(others, &q.run.Changes[i]); at >= 0 {
+			steps = append(steps, t.stepOf(others[at:at+1], ", which affects “"+counter+"” but not the verdict"))
+			others = slices.Delete(others, at, at+1)
+		}
+	}
+	return steps, others
+}
+
+// blames reports whether a step presents an action as a cause. An engine's words for what a node does on command are mechanism.
+func (t *Teller) blames(s Step) bool {
+	return s.ofAction && !(s.worded && isTriggered(t.Recording.Trace().Event(s.Event)))
+}
+
+// isTriggered reports whether an event is a kind of step that the actions command and fire cause.
+func isTriggered(e *sim.Event) bool { return e.Kind == sim.KindCommand || e.Kind == sim.KindTimer }
+
+// told returns the changes that the steps tell without a remark: those that the outcome needs, and the repairs that ended those faults,
+// without which a node would seem to be down still. If an unnamed fault has taken it down again, then it is.
+func (q *inquiry) told() selection {
+	ended := q.found.faults
+	for i := range q.run.Changes {
+		for later := i + 1; later < len(q.run.Changes); later++ {
+			if !q.found.faults.has(later) && q.run.Renews(later, i) && q.run.Lasts(later, q.until) {
+				ended = ended.without(i)
+			}
+		}
+	}
+	return q.found.faults | q.found.repairs | q.repairsOf(ended)&^q.remarked()
+}
+
+// repairsOf returns the repairs that end one of some faults.
+func (q *inquiry) repairsOf(ended selection) (repairs selection) {
+	for i := range q.run.Changes {
+		if slices.ContainsFunc(q.run.Changes[i].Ends, ended.has) {
+			repairs |= 1 << i
+		}
+	}
+	return repairs
+}
+
+// remarked returns the reader's last repairs if an outcome that is not good would be the same without them.
+func (q *inquiry) remarked() selection {
+	if q.found.needless && q.original.Verdict() != engine.Good {
+		return selections(q.run).latest
+	}
+	return 0
+}
+
+// remarks returns the steps that answer the reader's last actions if the outcome doesn't need them: a repair, or the last fault and its
+// repair where it needs no fault.
+func (t *Teller) remarks(q *inquiry) []Step {
+	all := selections(q.run)
+	switch {
+	case all.faults != 0 && q.found.faults == 0:
+		last := selection(1) << all.faults.last()
+		return append([]Step{t.stepOf(q.changes(last), needless(all.faults != last, q.found.unnoticed))}, t.stepsOf(q.changes(q.repairsOf(last)))...)
+	case q.remarked() != 0:
+		return []Step{t.stepOf(q.changes(q.remarked()), ", but that does not change the verdict")}
+	}
+	return nil
+}
+
+// needless ends the step for the last fault, if the outcome needs neither it nor any earlier one.
+func needless(earlier, unnoticed bool) string {
+	switch {
+	case earlier && unnoticed:
+		return ". Neither this nor any earlier fault affects a client request"
+	case earlier:
+		return ". The verdict is the same without this and any earlier fault"
+	case unnoticed:
+		return ", but that affects no client request"
+	}
+	return ", but the verdict is the same without that"
+}
+
+// guess returns the faults to name without reruns: the latest before an event that had not been repaired by then, or else the last.
+func (t *Teller) guess(run *faults.Run, key sim.EventID) (named []*faults.Change) {
+	var last *faults.Change
+	for i := len(run.Changes) - 1; i >= 0 && len(named) < guessedMax; i-- {
+		c := &run.Changes[i]
+		if c.Repair || c.At > t.timeOf(key) {
+			continue
+		}
+		last = cmp.Or(last, c)
+		if run.Lasts(i, t.timeOf(key)) {
+			named = slices.Insert(named, 0, c)
+		}
+	}
+	if len(named) == 0 && last != nil {
+		return []*faults.Change{last}
+	}
+	return named
+}
+
+// stepsOf returns a step for each moment of some changes.
+func (t *Teller) stepsOf(changes []*faults.Change) (steps []Step) {
+	for len(changes) > 0 {
+		n := 1
+		for n < len(changes) && changes[n].At == changes[0].At && changes[n].Repair == changes[0].Repair {
+			n++
+		}
+		steps, changes = append(steps, t.stepOf(changes[:n], "")), changes[n:]
+	}
+	return steps
+}
+
+// stepOf describes some changes of one moment, followed by a remark.
+func (t *Teller) stepOf(changes []*faults.Change, remark string) Step {
+	step := t.stepAt(t.eventOf(changes[0]), faults.Describe(changes)+remark)
+	if ids := phrase.NodesIn(changes[0].Lines[0]); len(step.Pins) == 0 && len(ids) > 0 {
+		step.Pins = []engine.End{engine.End(ids[0])}
+	}
+	return step
+}
+
+// eventOf returns the event of a change's first action.
+func (t *Teller) eventOf(c *faults.Change) sim.EventID {
+	if c.Mark != nil {
+		return min(c.Mark.Event, t.Last)
+	}
+	trace := t.Recording.Trace()
+	last := min(t.Recording.CountAt(c.At), t.Last)
+	for k := t.Recording.CountAt(c.At-1) + 1; k <= last; k++ {
+		if e := trace.Event(k); e.Kind == sim.KindAction && e.Cause == 0 && t.lineAt(e) == c.Lines[0] {
+			return k
+		}
+	}
+	return last
+}
+
+// changeAt returns the change that an event belongs to, or nil. whole is false if the event can't stand for the change: it is the end
+// of a fault that ends by itself, or a command in an incident that has a fault as well.
+func (t *Teller) changeAt(run *faults.Run, k sim.EventID) (c *faults.Change, whole bool) {
+	trace := t.Recording.Trace()
+	e := trace.Event(max(1, k))
+	var belongs func(line string) bool
+	switch e.Kind {
+	case sim.KindAction:
+		verb, _, _ := strings.Cut(t.lineAt(e), " ")
+		whole = e.Cause == 0 || trace.Part(e) || !engine.IsRepair(engine.Moment{Name: verb})
+		for e.Cause > 0 && trace.Event(e.Cause).Kind == sim.KindAction {
+			e = trace.Event(e.Cause)
+		}
+		own := t.lineAt(e)
+		belongs = func(line string) bool { return line == own }
+	case sim.KindCommand, sim.KindTimer:
+		verb := "command "
+		if e.Kind == sim.KindTimer {
+			verb = "fire "
+		}
+		prefix := verb + t.head.Global().IDs[e.Node].String() + " "
+		belongs = func(line string) bool { return strings.HasPrefix(line, prefix) }
+	default:
+		return nil, false
+	}
+	for i := range run.Changes {
+		if c := &run.Changes[i]; c.At == e.At && slices.ContainsFunc(c.Lines, belongs) {
+			return c, whole || isTriggered(e) && !slices.ContainsFunc(c.Lines, isFault)
+		}
+	}
+	return nil, false
+}
+
+func isFault(line string) bool {
+	verb, _, _ := strings.Cut(line, " ")
+	return engine.IsFault(engine.Moment{Name: verb})
+}
+
+func (t *Teller) lineAt(action *sim.Event) string {
+	return string(t.Recording.Trace().Bytes(action.Off, action.Len))
+}

@@ -1,0 +1,169 @@
+package story
+
+import (
+	"slices"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/sim"
+	"quorumlab/wasm/internal/explain/effort"
+	"quorumlab/wasm/internal/explain/faults"
+	"quorumlab/wasm/internal/explain/sandbox"
+)
+
+const (
+	// rerunEventsMax bounds all reruns for one card. It counts events, so that every machine gives up on the same runs.
+	rerunEventsMax = 600_000
+	rerunSetupCost = 250  // events that take as long as starting or examining a run
+	rerunCheckCost = 1000 // events' worth of the linearizability check that a rerun does at a time
+)
+
+// An inquiry finds the causes of one outcome, by rerunning its run without some of the faults and repairs.
+type inquiry struct {
+	run    *faults.Run
+	found  *causes // nil while the reruns go on, and if they were given up
+	gaveUp bool
+
+	recording *sim.Recording
+	actions   []sim.Placed
+	original  *Findings
+	until     engine.Time
+
+	results map[selection]likeness
+	current *replay
+	spent   int // events
+}
+
+// inquiry returns the inquiry into the outcome at the last event.
+func (t *Teller) inquiry() *inquiry {
+	if q := t.asked; q != nil && q.original == t.final {
+		return q
+	}
+	p := t.head.Protocol()
+	q := &inquiry{recording: t.Recording, actions: t.actions(), original: t.final, until: t.Until, results: map[selection]likeness{}}
+	q.run = faults.Of(p, q.actions, t.Marks)
+	if t.final.stopped() { // the same violation can come a little later
+		q.until = t.timeOf(t.Last) + engine.Time(sandbox.Settle(p))
+	}
+	switch n := q.run.Count(); {
+	case n == 0:
+		q.found = &causes{}
+	case n > faultsMax || len(q.run.Changes) > changesMax || n*int(t.Last) > rerunEventsMax:
+		q.gaveUp = true
+	}
+	t.asked = q
+	return q
+}
+
+// actions returns the actions up to the last event.
+func (t *Teller) actions() []sim.Placed { return t.Recording.Actions()[:t.seek(t.Last).Actions()] }
+
+// changes returns the selected changes, in order.
+func (q *inquiry) changes(selected selection) (changes []*faults.Change) {
+	for i := range q.run.Changes {
+		if selected.has(i) {
+			changes = append(changes, &q.run.Changes[i])
+		}
+	}
+	return changes
+}
+
+func (q *inquiry) pending() bool { return q.found == nil && !q.gaveUp }
+
+// step continues the reruns for about a budget of events.
+func (q *inquiry) step(budget int) {
+	limit := q.spent + budget
+	found, done := findCauses(selections(q.run), func(kept selection) (likeness, bool) { return q.rerun(kept, limit) })
+	switch {
+	case q.spent > rerunEventsMax:
+		q.gaveUp, q.current = true, nil
+	case done:
+		q.found = &found
+	}
+}
+
+// rerun compares the run with one that has only some of its changes. It has no result if that takes the events spent past a limit.
+func (q *inquiry) rerun(kept selection, limit int) (l likeness, done bool) {
+	if l, ok := q.results[kept]; ok {
+		return l, true
+	}
+	if q.current == nil {
+		q.current = q.begin(kept)
+	}
+	for q.spent < min(limit, rerunEventsMax+1) {
+		cost, finished := q.current.advance(q.until)
+		q.spent += cost
+		if finished {
+			q.results[kept], q.current = q.compare(q.current, kept), nil
+			return q.results[kept], true
+		}
+	}
+	return likeness{}, false
+}
+
+func (q *inquiry) begin(kept selection) *replay {
+	p, options := q.recording.Head().Protocol(), q.recording.Options()
+	options.NoTrace = p.Answer == nil // only an answer reads the run's past
+	options.Explain = options.Explain && p.Answer != nil
+	w, err := sim.New(p, options)
+	if err != nil {
+		panic(err) // the run began with the same options
+	}
+	r := &replay{world: w, actions: slices.Clone(q.actions)}
+	for i := range q.run.Changes {
+		for _, action := range q.run.Changes[i].Actions {
+			if !kept.has(i) {
+				r.actions[action].Action = nil
+			}
+		}
+	}
+	q.spent += rerunSetupCost
+	return r
+}
+
+func (q *inquiry) compare(r *replay, kept selection) (l likeness) {
+	l.same = r.findings.gist() == q.original.gist()
+	if own, theirs := q.original.Answer, r.findings.Answer; l.same && own != nil && theirs != nil {
+		jitter := engine.Time(sandbox.Settle(r.world.Protocol())) / jittersPerSettle
+		l = retelling{own: own, rerun: theirs, run: q.run, kept: kept & selections(q.run).faults, jitter: jitter}.likeness()
+	}
+	if q.original.stopped() { // a violated invariant gets its smallest counterexample
+		clear(l.missing[:])
+	}
+	ops := q.recording.Head().Ops()[:q.original.operations]
+	l.unnoticed = len(ops) > 0 && slices.EqualFunc(ops, r.world.OpsSoFar(), func(a, b sim.Op) bool {
+		if a.Open() || a.Return > q.original.event {
+			return a.CallAt == b.CallAt && b.Open()
+		}
+		return a.CallAt == b.CallAt && a.ReturnAt == b.ReturnAt && !b.Open() && engine.Print(a.Out) == engine.Print(b.Out)
+	})
+	return l
+}
+
+// A replay is one rerun. It applies the remaining actions exactly as they were recorded, and skips one that no longer applies, such as
+// the restart of a node that has not crashed.
+type replay struct {
+	world    *sim.World
+	actions  []sim.Placed // those still to come; one that is left out has no Action
+	meter    effort.Meter
+	findings *Findings
+}
+
+// advance does the next small piece of work, and returns its cost in events.
+func (r *replay) advance(until engine.Time) (cost int, finished bool) {
+	w := r.world
+	switch {
+	case r.findings != nil:
+		return rerunCheckCost, r.findings.Check(rerunCheckCost)
+	case len(r.actions) > 0 && w.Ending() == nil:
+		if next := r.actions[0]; !w.StepTo(next.At) {
+			r.actions = r.actions[1:]
+			if next.Action != nil {
+				_ = w.Apply(next.Action) // a refused action changes nothing
+			}
+		}
+	case !w.Next(until):
+		r.findings = ExamineEnd(w, until)
+		return rerunSetupCost + len(w.Ops())/8, r.findings.checker == nil
+	}
+	return r.meter.Event(w), false
+}

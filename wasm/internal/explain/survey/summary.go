@@ -1,0 +1,43 @@
+package survey
+
+import (
+	"strings"
+
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/engine/say"
+	"quorumlab/wasm/internal/explain/phrase"
+)
+
+// Summary counts the verdicts of a finished survey: "Of 8 cases, 2 lose data, 3 are degraded and 3 are good."
+func (s *Survey) Summary() string {
+	kinds := [...]struct {
+		verdict, one, more string
+		lost, atRisk       bool
+	}{
+		{verdict: engine.Broken.String(), one: "loses data", more: "lose data", lost: true},
+		{verdict: engine.Broken.String(), one: "gives wrong results", more: "give wrong results"},
+		{verdict: engine.Degraded.String(), one: "risks losing data", more: "risk losing data", atRisk: true},
+		{verdict: engine.Degraded.String(), one: "is degraded", more: "are degraded"},
+		{verdict: engine.Good.String(), one: "ends healthy", more: "end healthy"},
+		{verdict: NoVerdict, one: "has no verdict", more: "have no verdict"},
+	}
+	var parts []string
+	for _, kind := range kinds {
+		n := 0
+		for _, row := range s.Rows {
+			if row.Verdict == kind.verdict && row.lost == kind.lost && row.atRisk == kind.atRisk {
+				n++
+			}
+		}
+		if n == len(s.Rows) {
+			parts = append(parts, "all "+kind.more)
+		} else if n > 0 {
+			parts = append(parts, say.Count(n, kind.one, kind.more))
+		}
+	}
+	sentences := []string{say.Sprintf("Of %d cases, %s.", len(s.Rows), phrase.List(parts, "and"))}
+	if v := s.Rows[0].Verdict; v != engine.Good.String() && v != NoVerdict {
+		sentences = append(sentences, "The cluster is "+v+" even without an incident.")
+	}
+	return strings.Join(sentences, " ")
+}

@@ -1,2 +1,0 @@
-// Package gradingtest tests the graders of web/src/grading under Node.
-package gradingtest

@@ -1,2 +1,0 @@
-// Package storytest tests the pacing of playback (web/src/playback), also in every sandbox, under Node.
-package storytest

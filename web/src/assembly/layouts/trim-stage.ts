@@ -1,0 +1,65 @@
+// Removes from a stage what a lesson's figure hides. The names must match server/lesson/lessontest/trim.go.
+
+import type { Card, Stage, Widget } from "../../base/bridge/schema";
+import type { View } from "../../model/view/view";
+
+const nameOf = ({ id }: Card): string => id.replace(/^@/, "");
+
+/** Returns a function that trims the stage of a view. Equal stages give the same object, which renderers don't draw again. */
+export function trimming(hide: readonly string[]): (view: View) => View {
+  const whileAsking = new WeakMap<Stage, Stage>(), otherwise = new WeakMap<Stage, Stage>();
+  return (view) => {
+    const whole = view.frame.stage, asks = view.gate !== undefined, trimmed = asks ? whileAsking : otherwise;
+    if (!whole || hide.length === 0) return view;
+    const stage = trimmed.get(whole) ?? trimStage(whole, new Set(hide), asks);
+    trimmed.set(whole, stage);
+    return { ...view, frame: { ...view.frame, stage } };
+  };
+}
+
+/** A stage without the named cards, groups, widgets, facts and rows, or the links to them. asks: a prediction is open. */
+export function trimStage(stage: Stage, hidden: ReadonlySet<string>, asks = false): Stage {
+  const cards = trimCards(stage.cards, hidden, asks);
+  if (cards.length === 0) return stage;
+  const before = endsOf(stage.cards), after = endsOf(cards);
+  const remains = (end: string): boolean => {
+    const [card = ""] = end.split("#");
+    return after.has(card) || !before.has(card);
+  };
+  return {
+    ...stage,
+    cards,
+    groups: stage.groups?.filter((group) => remains(`@${group.name}`)) ?? [],
+    links: stage.links?.filter((link) => remains(link.from) && remains(link.to)) ?? [],
+    ...(hidden.has("legend") && { legend: [] }),
+  };
+}
+
+/** Everything at which a link can end. */
+function endsOf(cards: readonly Card[]): Set<string> {
+  return new Set(cards.flatMap((card) => [card.id, `@${card.group ?? ""}`, ...endsOf(card.parts ?? [])]));
+}
+
+function trimCards(cards: readonly Card[], hidden: ReadonlySet<string>, asks: boolean): Card[] {
+  const shown = cards.filter((card) => ![nameOf(card), card.title, card.group ?? ""].some((name) => hidden.has(name)));
+  return shown.map(({ parts = [], widgets = [], ...card }) => {
+    // What follows a comma changes during a run, as in "log, t2".
+    const hides = (label = ""): boolean => {
+      const [name = ""] = label.split(",");
+      return [name, `${nameOf(card)}/${name}`, `${card.title}/${name}`].some((form) => hidden.has(form));
+    };
+    const keptParts = trimCards(parts, hidden, asks), keptWidgets = widgets.flatMap((widget) => trimWidget(widget, hides));
+    // A state machine's status would give away a prediction. The renderer hides it only on a card that still has the machine.
+    if (asks && card.status && widgets.some(({ kind }) => kind === "states")) card.status = "";
+    return { ...card, ...(keptParts.length > 0 && { parts: keptParts }), ...(keptWidgets.length > 0 && { widgets: keptWidgets }) };
+  });
+}
+
+function trimWidget(widget: Widget, hides: (name: string | undefined) => boolean): Widget[] {
+  if (hides(widget.kind) || hides(widget.name)) return [];
+  const hasNamedLines = widget.kind === "facts" || widget.kind === "rows";
+  if (!hasNamedLines || !widget.lines) return [widget];
+  const lines = widget.lines.filter((line) => !hides(line.name));
+  const height = (widget.height ?? 0) - (widget.lines.length - lines.length);
+  return height > 0 ? [{ ...widget, lines, height }] : [];
+}

@@ -1,0 +1,185 @@
+// Tries at a challenge of the room. Each is a run of its author's own, in the figure's place, and goes on without a connection;
+// what he did is a text, which the server keeps for the teacher and this browser for him.
+
+import type { AttemptVerdict } from "../../base/bridge/schema";
+import type { ModuleName } from "../../base/bridge/ask";
+import { Refused } from "../../model/engine/failures";
+import { judge } from "../../model/engine/check-attempt";
+import type { Figure } from "../../figure/figure";
+import { Alone } from "../../figure/executor";
+import { Words } from "../../base/words/room";
+import { Attempt } from "../../clients/room-client/mirror";
+import type { AttemptCommands } from "../../model/view/attempt-commands";
+import type { Done, Trying } from "../../clients/room-client/model";
+import type { RoomClient } from "../../clients/room-client/room-client";
+import type { Submitter } from "../../clients/room-client/submissions";
+import { shownAttempt } from "../../clients/room-client/state";
+
+/** What was done is told to the server so long after it, in ms. */
+const saveAfter = 1000;
+
+interface Tried extends Pick<RoomClient, "challenges" | "state" | "do"> {
+  readonly id: number;
+  readonly code: string;
+  readonly me: number;
+  readonly module: ModuleName;
+}
+
+export class Attempts {
+  #now: Omit<Trying, "kept"> | undefined;
+  /** How many actions the run had when it was last stored. */
+  #actions = 0;
+  #session: Attempt | undefined;
+  #saving: ReturnType<typeof setTimeout> | undefined;
+  #judged: { readonly text: string; readonly verdict: AttemptVerdict } | undefined;
+  /** Counts restarts, each of which outdates the checks in progress. */
+  #restarts = 0;
+  readonly #commands: AttemptCommands = {
+    act: (line) => this.figure.act(line),
+    step: () => this.figure.step(),
+    point: (...target) => this.figure.point(...target),
+    restart: (text) => void this.#restart(text).catch((e: unknown) => this.figure.failed(e as Error)),
+    offer: (verb, button) => {
+      this.figure.player?.pause();
+      void this.figure.sheet("break", button, verb);
+    },
+    seek: (t) => {
+      const { player } = this.figure;
+      player?.pause();
+      player?.session.reach(t).then(() => player.seek(t), (e: unknown) => this.figure.failed(e as Error));
+    },
+  };
+
+  constructor(private readonly room: Tried, private readonly figure: Figure, private readonly submitter: Submitter, private readonly changed: () => void) {}
+
+  get now(): Trying | undefined {
+    const now = this.#now;
+    return now && { ...now, kept: now.p !== this.room.me || (this.submitter.attempt(now.c)?.is ?? "saved") === "saved" };
+  }
+
+  /** Begins one's own, or goes on with it. */
+  begin(c: number): Done {
+    return this.show(c, this.room.me, this.submitter.attempt(c)?.frame.text ?? this.#fromEarlierRelease(c));
+  }
+
+  #fromEarlierRelease(c: number): string {
+    try {
+      return localStorage.getItem(`ql-try-${this.room.code}-${c}`) ?? "";
+    } catch {
+      return "";
+    }
+  }
+
+  async #restart(text: string): Promise<void> {
+    if (!this.#now) return;
+    const restart = ++this.#restarts;
+    const why = await this.show(this.#now.c, this.#now.p, text);
+    if (restart !== this.#restarts) return;
+    if (why) this.figure.notice.brief(why);
+    else await this.#store();
+  }
+
+  #isSelfContained(c: number): boolean {
+    return this.room.challenges.some((challenge) => challenge.c === c && challenge.selfContained);
+  }
+
+  /** Starts an attempt's run, and returns the event to show. A lesson's challenge plays up to its deadline, as it does there. */
+  async #start(session: Attempt, text: string): Promise<number> {
+    const at = await session.start(this.room.id, text);
+    if (!this.#isSelfContained(session.c)) return at;
+    const until = (await session.frame(at)).challenge?.until ?? 0;
+    session.ahead = true;
+    session.deadline = until;
+    session.wanted = until;
+    session.computeTo(until);
+    return at;
+  }
+
+  /** Puts an attempt into the figure. */
+  async show(c: number, p: number, text: string): Promise<string | undefined> {
+    const { room, figure } = this;
+    let session: Attempt | undefined;
+    try {
+      const player = await figure.opener.board(
+        (changed, failed) => (session = new Attempt(figure.engine, room.module, () => {
+          changed();
+          this.#did();
+        }, failed, c, p)),
+        async () => (session ? this.#start(session, text) : 0),
+        Object.assign(new Alone(figure), { refuses: Words.oneRun }),
+      );
+      if (!player) return Words.notSent;
+      // Settings apply to the whole run, so only other actions have moments to wait for.
+      const timed = session?.known(player.k)?.challenge?.left.some(({ verb }) => verb !== "set");
+      if (timed && this.#isSelfContained(c)) player.pauses = (suggested) => suggested;
+    } catch (e) {
+      if (e instanceof Refused) return e.message;
+      throw e;
+    }
+    [this.#session, this.#judged] = [session, undefined];
+    this.#now = { c, p, acts: text.split("\n").filter(Boolean).length, goal: false, opened: text, commands: this.#commands };
+    this.#did();
+    this.changed();
+    return undefined;
+  }
+
+  /** Something may have been done. A new action is stored at once, and sent when it has been checked against the goal. */
+  #did(): void {
+    const actions = this.#session?.run.actions.length ?? 0;
+    if (actions !== this.#actions) void this.#store().catch(() => undefined);
+    this.#actions = actions;
+    clearTimeout(this.#saving);
+    this.#saving = setTimeout(() => this.#send(), saveAfter);
+  }
+
+  async #store(): Promise<void> {
+    const session = this.#session, now = this.#now;
+    if (!session || now?.p !== this.room.me) return;
+    const { acts } = await session.deeds(), text = acts.join("\n");
+    if (text === (this.submitter.attempt(now.c)?.frame.text ?? "")) return;
+    this.submitter.put({ m: "try", c: now.c, text, acts: acts.length, goal: false });
+    this.changed();
+  }
+
+  #send(): void {
+    void this.#judge().catch(() => undefined).then(() => {
+      this.submitter.flush();
+      this.changed();
+    });
+  }
+
+  async #judge(): Promise<void> {
+    const session = this.#session, now = this.#now;
+    if (!session || !now) return;
+    const restarts = this.#restarts;
+    const { acts } = await session.deeds(), text = acts.join("\n"), asked = this.#actions;
+    const verdict = await this.#verdict(session, text), goal = verdict?.reached ?? false;
+    if (restarts !== this.#restarts) return;
+    // An action during the check has stored a newer text.
+    if (session === this.#session && asked !== this.#actions) return;
+    if (now.p === this.room.me && (text || goal || this.submitter.attempt(now.c))) this.submitter.put({ m: "try", c: now.c, text, acts: acts.length, goal });
+    if (session === this.#session) this.#now = { ...now, acts: acts.length, goal, missed: goal ? undefined : (verdict?.says ?? verdict?.text) };
+  }
+
+  /** Whether what was done leads to the goal: that may take longer than anybody watches, so a fresh world goes on with it. */
+  async #verdict(session: Attempt, text: string): Promise<AttemptVerdict | undefined> {
+    if (!text && (await session.frame(session.run.count)).challenge?.reached === undefined) return undefined;
+    if (this.#judged?.text !== text) this.#judged = { text, verdict: await judge(session, session.run.count) };
+    return this.#judged.verdict;
+  }
+
+  /** Shows the attempt to the room: as a branch or, if it has a scenario of its own, in place of the room's, at the moment shown. */
+  async present(): Done {
+    const { room } = this, session = this.#session;
+    if (!session) return undefined;
+    if (!this.#isSelfContained(session.c)) return room.do("branch", await session.deeds());
+    const k = this.figure.player?.k ?? session.first;
+    const { scenario, at } = await session.ask(`opening ${session.id} ${k} ${session.run.timeOf(k)} plays`);
+    return room.do("revise", { b: room.state.b, upto: room.state.n, scenario, at, hold: true, again: true, view: [shownAttempt] });
+  }
+
+  leave(): void {
+    this.#send();
+    this.#now = this.#session = undefined;
+  }
+}

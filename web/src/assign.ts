@@ -1,9 +1,0 @@
-// The script of /assignments: the teacher's form, and this browser's assignments.
-
-import { startForm } from "./assignments/teacher/form";
-import { showList } from "./assignments/teacher/list";
-
-startForm(showList);
-showList();
-// The Back button restores the page without running this script again.
-addEventListener("pageshow", (e) => e.persisted && showList());

@@ -1,2 +1,0 @@
-/** An element of server/internal/desk/desk.templ. */
-export const part = <T extends HTMLElement>(name: string): T => document.getElementById(`desk-${name}`) as T;

@@ -1,0 +1,29 @@
+// The teacher's desk at /teach.
+
+import { Classes } from "../pages/desk/classes";
+import { movedTo } from "../pages/desk/old-anchors";
+import { Topics } from "../pages/desk/topics";
+import { h } from "../base/dom/dom";
+import { Words } from "../base/words/desk";
+
+const topics = new Topics();
+// An exported site has only the topics.
+const cards = document.getElementById("desk-cards");
+const classes = cards && new Classes(topics);
+// A lectern comes here after its meeting, and has no class to show.
+if (location.hash === "#ended") cards?.before(h("p", { class: "good", role: "status" }, Words.lecternDone));
+
+function followAddress(): void {
+  const moved = movedTo(location.hash);
+  if (moved) return location.replace(moved);
+  if (!classes) return;
+  if (location.hash === "#rooms") void import("../pages/desk/earlier").then((m) => m.showEarlier());
+  void classes.refresh(new URLSearchParams(location.hash.slice(1)).get("class") ?? undefined);
+}
+
+followAddress();
+addEventListener("hashchange", followAddress);
+// This includes the Back button, which restores the page without running this script again.
+document.addEventListener("visibilitychange", () => {
+  if (!document.hidden) followAddress();
+});

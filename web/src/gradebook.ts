@@ -1,6 +1,0 @@
-// A class's page for its teacher.
-
-import { showGradebook } from "./gradebook/page";
-
-const root = document.getElementById("gradebook");
-if (root) void showGradebook(root, root.dataset["class"] ?? "");

@@ -1,0 +1,461 @@
+// A student's state in an assignment: who they are, what they handed in, and how the page's work relates to the server's newest text.
+//
+// Each write names the text that it replaces, and the server refuses it as stale if another device has written since. Requests take
+// turns, so each builds on the last. Nothing here touches the DOM.
+
+import type { Refusal } from "../../../clients/room-client/model";
+import * as Say from "../../../base/words/hand-in";
+import { Words } from "../../../base/words/hand-in";
+import { textMax, type About, type Own, type Receipt, type Student, type StudentKey } from "../api";
+import type * as Api from "../api";
+import { sha256 } from "../../grading/sha256";
+import type { Work } from "./model";
+import type { EarlierVersion, Saved, Store } from "./saved";
+
+export interface Environment {
+  readonly api: Pick<typeof Api, "about" | "join" | "own" | "saveDraft" | "handIn">;
+  readonly store: Store;
+  /** This device's clock, in ms. */
+  now(): number;
+  /** Starts a timer, and returns a function that cancels it. */
+  after(ms: number, run: () => void): () => void;
+  /** 26 to 64 random letters and digits. */
+  newKey(): string;
+  /** This browser's student key for a class. */
+  classKey(course: string): string | undefined;
+  /** Gives the student a text that there is no room to store. */
+  rescue(text: string): void;
+}
+
+/** The latest press of Hand in. waiting: it has failed so far, and will be repeated. */
+export type Attempt =
+  | { readonly is: "sending" }
+  | { readonly is: "waiting" | "refused"; readonly why: Refusal }
+  | { readonly is: "received"; readonly receipt: Receipt };
+
+/** The server's newest text, which differs from the page's and did not come from here. */
+export interface Conflict {
+  readonly text: string;
+  readonly receipt: Receipt;
+}
+
+const timeoutMs = 15_000, draftDelayMs = 20_000, maxBackoffMs = 15_000;
+/** How long a hand-in waits for a draft that is being saved. */
+const draftPatienceMs = 1000;
+const maxEarlier = 5, maxSent = 50;
+/** Browsers refuse a keepalive request of more than 64 KiB. */
+const maxKeepaliveBytes = 60_000;
+
+const bytes = (text: string): number => new TextEncoder().encode(text).length;
+export const isTemporary = ({ code }: Refusal): boolean => code === "down" || code === "rate";
+const folded = (name: string): string => name.toLowerCase().replace(/\s/g, "");
+
+export const lastSubmission = (s: Student | undefined): Receipt | undefined => ((s?.late?.attempt ?? 0) > (s?.onTime?.attempt ?? 0) ? s?.late : s?.onTime);
+const newest = (own: Own): Receipt | undefined => own.draft ?? lastSubmission(own);
+
+export class Session {
+  /** Called after every change of state. */
+  changed: () => void = () => undefined;
+  attempt: Attempt | undefined;
+  conflict: Conflict | undefined;
+  /** Why the latest request other than a hand-in failed. */
+  problem: Refusal | undefined;
+  /** The assignment has been deleted, or is for other work. Nothing is sent any more. */
+  closed: "gone" | "elsewhere" | undefined;
+  /** Whether the browser has stored the student's key. */
+  remembered = true;
+
+  /** This tab's copy. Another tab has other work on its page, so it counts as another device. */
+  #saved: Saved;
+  #queue: Promise<unknown> = Promise.resolve();
+  #hashed = { text: "", hash: sha256("") };
+  #cancelSync: (() => void) | undefined;
+  #wake: (() => void) | undefined;
+  /** Identifies the hand-in that is in flight or waiting. */
+  #delivery: symbol | undefined;
+  #ended = false;
+  /** Aborts the latest request. */
+  #abort: AbortController | undefined;
+  /** The same, for the latest request that saved a draft. */
+  #abortDraft: AbortController | undefined;
+
+  constructor(readonly id: string, readonly work: Work, private readonly env: Environment) {
+    this.#saved = env.store.read();
+    if (this.about && this.about.work !== work.name) this.closed = "elsewhere";
+    work.onChange(() => {
+      // The page has just stored this tab's work, so a reload must find this tab's base too.
+      const { base = "", sent = [] } = this.#saved;
+      if (this.key && env.store.read().base !== base) this.#save({ base, sent });
+      if (this.unsaved) this.#syncLater();
+      this.changed();
+    });
+  }
+
+  get about(): About | undefined {
+    return this.#saved.about;
+  }
+
+  get me(): Student | undefined {
+    return this.#saved.me;
+  }
+
+  get key(): StudentKey | undefined {
+    const { me } = this.#saved;
+    return me && { id: this.id, student: me.student, key: me.key };
+  }
+
+  /** For a class's homework: the student's key for that class. The server may not have accepted it yet. */
+  get classKey(): string | undefined {
+    const course = this.about?.course;
+    return course && this.env.classKey(course);
+  }
+
+  /** The name of a request to join that got no answer. */
+  get joiningAs(): string | undefined {
+    return this.#saved.joining?.name;
+  }
+
+  get revoked(): boolean {
+    return this.#saved.revoked ?? false;
+  }
+
+  get whyRevoked(): string {
+    if (this.about?.course) return Words.notAdmitted;
+    return this.#saved.recordLost ? Words.recordLost : Words.revoked;
+  }
+
+  get earlier(): readonly EarlierVersion[] {
+    return this.#saved.earlier ?? [];
+  }
+
+  /** The server's time. */
+  get now(): number {
+    return this.env.now() + (this.#saved.skew ?? 0);
+  }
+
+  get pastDue(): boolean {
+    return this.about !== undefined && this.now > this.about.due;
+  }
+
+  /** The hash of the page's work. */
+  get hash(): string {
+    const text = this.work.text();
+    if (text !== this.#hashed.text) this.#hashed = { text, hash: sha256(text) };
+    return this.#hashed.hash;
+  }
+
+  /** Whether the page has work of the student's that the server doesn't. */
+  get unsaved(): boolean {
+    return !this.work.untouched() && !this.work.borrowed?.() && this.hash !== this.#saved.base;
+  }
+
+  get delivering(): boolean {
+    return this.#delivery !== undefined;
+  }
+
+  /** Fetches the deadline, the receipts and work from other devices. After a temporary failure it tries again later. */
+  refresh(): Promise<void> {
+    return this.#inBackground(() => this.#pull());
+  }
+
+  /** Saves the work as a draft now, if the server doesn't have it. */
+  saveDraft(): Promise<void> {
+    return this.#inBackground(async () => {
+      const { key } = this, text = this.work.text();
+      if (!key || !this.unsaved || this.conflict || this.delivering) return;
+      const keepalive = bytes(JSON.stringify(text)) < maxKeepaliveBytes;
+      await this.#write(text, (base, init) => {
+        this.#abortDraft = this.#abort;
+        return this.env.api.saveDraft(key, text, base, { ...init, keepalive });
+      });
+      this.problem = undefined;
+    });
+  }
+
+  /** Joins under a name. Rejects with a Refusal. */
+  join(name: string): Promise<void> {
+    return this.#inTurn(() => this.#join(name));
+  }
+
+  /**
+   * Continues as the student of a private link. If another student is signed in here, it changes nothing and returns the name on the
+   * link. Rejects with a Refusal.
+   */
+  openLink(link: StudentKey): Promise<string | undefined> {
+    return this.#inTurn(async () => {
+      const own = await this.#request((init) => this.env.api.own(link, undefined, init));
+      if (this.me && this.me.student !== link.student) return own.name;
+      this.#accept(own, link.key);
+      await this.#reconcile(own, true);
+      if (this.unsaved) this.#syncLater();
+      return undefined;
+    });
+  }
+
+  /** Hands in the work as it is now, and keeps trying while the server is down or busy. name is needed only the first time. */
+  async handIn(name = ""): Promise<void> {
+    const text = this.work.text(), delivery = Symbol();
+    this.stopTrying();
+    this.#delivery = delivery;
+    this.#show({ is: "sending" });
+    // A slow draft must not make the hand-in late.
+    const cancelAbort = this.env.after(draftPatienceMs, () => this.#abortDraft?.abort());
+    void this.#queue.then(cancelAbort);
+    for (let backoff = 1000; this.#delivery === delivery; backoff = Math.min(2 * backoff, maxBackoffMs)) {
+      const outcome = await this.#inTurn(() => this.#deliver(text, name)).then(
+        (receipt): Attempt => ({ is: "received", receipt }),
+        (why: Refusal): Attempt => ({ is: isTemporary(why) ? "waiting" : "refused", why }));
+      if (this.#delivery !== delivery) return;
+      if (outcome.is !== "waiting") this.#delivery = undefined;
+      this.#show(outcome);
+      // With jitter, a class doesn't retry all at once.
+      if (outcome.is === "waiting") await this.#sleep(backoff * (0.5 + Math.random() / 2));
+    }
+    if (this.unsaved) this.#syncLater();
+  }
+
+  /** Repeats a waiting hand-in at once. */
+  retryNow(): void {
+    this.#wake?.();
+  }
+
+  /** Stops repeating a hand-in, and forgets its outcome. */
+  stopTrying(): void {
+    this.#delivery = undefined;
+    this.#wake?.();
+    this.#show(undefined);
+  }
+
+  /** Ends a conflict. The version that loses becomes an earlier version. */
+  async resolve(keep: "here" | "server"): Promise<void> {
+    const { conflict } = this;
+    if (!conflict) return;
+    if (keep === "server") await this.#replaceWork(conflict.text);
+    else this.#setAside(conflict.text);
+    // A page in a room doesn't store what it shows, so its own draft is still the old one.
+    if (keep === "here" || !this.work.borrowed?.()) this.#agree(conflict.receipt.sha256);
+    this.conflict = undefined;
+    if (!this.delivering) this.attempt = undefined;
+    this.changed();
+    void this.saveDraft();
+  }
+
+  /** The text of a submission. Rejects with a Refusal. */
+  submission({ attempt, sha256: hash }: Receipt): Promise<string> {
+    return this.#inTurn(async () => {
+      const { key } = this, text = key && ((await this.#asStudent((init) => this.env.api.own(key, attempt, init))).text ?? "");
+      if (text === undefined || sha256(text) !== hash) throw { code: "replaced", say: Words.versionGone } satisfies Refusal;
+      return text;
+    });
+  }
+
+  /** Puts another version on the page. The current one becomes an earlier version. */
+  async restore(text: string): Promise<void> {
+    await this.#replaceWork(text);
+    this.changed();
+  }
+
+  /** Removes the student from this browser. The session ends, so the page must be reloaded. */
+  async signOut(work: "clear" | "keep"): Promise<void> {
+    const { about, skew = 0 } = this.#saved;
+    this.end();
+    this.env.store.write((this.#saved = about ? { about, skew } : {}));
+    if (work === "clear") await this.work.clear();
+  }
+
+  /** Stops sending and storing. */
+  end(): void {
+    this.#ended = true;
+    this.#cancelSync?.();
+    this.stopTrying();
+  }
+
+  // ---- requests
+
+  async #deliver(text: string, name: string): Promise<Receipt> {
+    if (this.about?.course) await this.#useClassKey(true);
+    else if (!this.key && name) await this.#join(name, bytes(text) > textMax ? undefined : text);
+    const { key } = this;
+    if (!key) throw { code: "pass", say: this.whyRevoked } satisfies Refusal;
+    const { receipt } = await this.#write(text, (base, init) => this.env.api.handIn(key, text, base, init));
+    if (receipt.sha256 !== sha256(text)) throw { code: "damaged", say: Words.damaged } satisfies Refusal;
+    this.problem = undefined;
+    return receipt;
+  }
+
+  async #join(name: string, text?: string): Promise<void> {
+    const { joining } = this.#saved, key = joining && folded(joining.name) === folded(name) ? joining.key : this.env.newKey();
+    this.#save({ joining: { name, key } });
+    this.#accept(await this.#request((init) => this.env.api.join(this.id, name, key, init, text)), key);
+    this.#agree("");
+  }
+
+  /** Sends a text. If another device has written since this one last looked, it sets conflict and rejects. */
+  async #write<T extends Own>(text: string, send: (base: string, init: RequestInit) => Promise<T>): Promise<T> {
+    if (bytes(text) > textMax) throw { code: "limit", say: Say.tooLarge(bytes(text), textMax) } satisfies Refusal;
+    const hash = sha256(text);
+    for (let pulled = false; ; pulled = true) {
+      this.#save({ sent: [hash, ...(this.#saved.sent ?? []).filter((h) => h !== hash)].slice(0, maxSent) });
+      try {
+        const own = await this.#asStudent((init) => send(this.#saved.base ?? "", init));
+        this.#accept(own);
+        this.#agree(newest(own)?.sha256 ?? "");
+        this.conflict = undefined;
+        return own;
+      } catch (e) {
+        if ((e as Refusal).code !== "stale") throw e;
+        // The newer text may be this device's own, from a request whose answer was lost.
+        await this.#pull(true);
+        if (this.conflict || pulled) throw { code: "stale", say: Words.stale } satisfies Refusal;
+      }
+    }
+  }
+
+  async #pull(writing = false): Promise<void> {
+    if (!this.key) this.#describe(await this.#request((init) => this.env.api.about(this.id, init)));
+    const pulled = await this.#useClassKey(writing);
+    const { key } = this;
+    if (key && !pulled) {
+      const own = await this.#asStudent((init) => this.env.api.own(key, undefined, init));
+      this.#accept(own);
+      await this.#reconcile(own, false, writing);
+    }
+    this.problem = undefined;
+    if (key && this.unsaved) this.#syncLater();
+  }
+
+  /** Signs in with the class's key, if there is one that isn't in use yet. Returns whether it did. */
+  async #useClassKey(writing: boolean): Promise<boolean> {
+    const key = this.classKey;
+    if (!key || key === this.key?.key) return false;
+    const own = await this.#request((init) => this.env.api.own({ id: this.id, student: "", key }, undefined, init));
+    this.#accept(own, key);
+    await this.#reconcile(own, true, writing);
+    return true;
+  }
+
+  /** Compares the server's newest text with the page's. It replaces only work that the student hasn't touched since it was saved. */
+  async #reconcile(own: Own & { readonly text?: string }, byLink: boolean, writing = false): Promise<void> {
+    const receipt = newest(own), { base, sent = [] } = this.#saved, text = own.text ?? "";
+    this.conflict = undefined;
+    if (this.closed || this.#ended) return;
+    if (!receipt) return this.#agree("");
+    // The page may have the only copy of what the server has lost.
+    const draftLost = own.lostDraft !== undefined && [base, this.hash].includes(own.lostDraft);
+    if (receipt.damaged || draftLost) return this.#agree(receipt.sha256);
+    const borrowed = this.work.borrowed?.() ?? false, known = receipt.sha256 === base || sent.includes(receipt.sha256);
+    if (receipt.sha256 === this.hash && (writing || !borrowed)) this.#agree(receipt.sha256);
+    else if (this.work.untouched() && !borrowed && !writing && (byLink || !known)) {
+      await this.work.load(text);
+      this.#agree(receipt.sha256);
+    } else if (receipt.sha256 === base) return; // A request in sent may still arrive.
+    else if (known) this.#agree(receipt.sha256);
+    else if (this.hash === base && !writing && !borrowed) {
+      await this.#replaceWork(text);
+      this.#agree(receipt.sha256);
+    } else if (writing || !borrowed) this.conflict = { text, receipt };
+  }
+
+  /** A request with the stored key. If the key no longer works, the student has to join again or open a new link. */
+  async #asStudent<T>(send: (init: RequestInit) => Promise<T>): Promise<T> {
+    try {
+      return await this.#request(send);
+    } catch (e) {
+      const { code } = e as Refusal;
+      if (code !== "pass" && code !== "lost") throw e;
+      const signedOut = { me: undefined, revoked: true, recordLost: code === "lost" };
+      this.conflict = undefined;
+      // Another tab may have opened the new link.
+      if (this.env.store.read().me?.key === this.#saved.me?.key) this.#save(signedOut);
+      else this.#saved = { ...this.#saved, ...signedOut };
+      throw { code: "pass", say: this.whyRevoked } satisfies Refusal;
+    }
+  }
+
+  async #request<T>(send: (init: RequestInit) => Promise<T>): Promise<T> {
+    const abort = new AbortController(), cancel = this.env.after(timeoutMs, () => abort.abort());
+    this.#abort = abort;
+    try {
+      return await send({ signal: abort.signal });
+    } catch (e) {
+      if ((e as Refusal).code === "gone") this.closed = "gone";
+      throw e;
+    } finally {
+      cancel();
+    }
+  }
+
+  #inTurn<T>(task: () => Promise<T>): Promise<T> {
+    const done = this.#queue.then(task).finally(() => this.changed());
+    this.#queue = done.catch(() => undefined);
+    return done;
+  }
+
+  #inBackground(task: () => Promise<void>): Promise<void> {
+    return this.#inTurn(async () => {
+      if (this.closed || this.#ended) return;
+      try {
+        await task();
+      } catch (e) {
+        const why = e as Refusal;
+        this.problem = why.code === "stale" ? undefined : why;
+        if (isTemporary(why) || why.code === "full") this.#syncLater();
+      }
+    });
+  }
+
+  #syncLater(): void {
+    this.#cancelSync ??= this.env.after(draftDelayMs, () => {
+      this.#cancelSync = undefined;
+      if (this.key && this.unsaved) void this.saveDraft();
+      else if (this.problem) void this.refresh();
+    });
+  }
+
+  #sleep(ms: number): Promise<void> {
+    return new Promise((resolve) => {
+      const cancel = this.env.after(ms, resolve);
+      this.#wake = () => {
+        cancel();
+        resolve();
+      };
+    });
+  }
+
+  // ---- state
+
+  #show(attempt: Attempt | undefined): void {
+    this.attempt = attempt;
+    this.changed();
+  }
+
+  #describe(about: About): void {
+    this.#save({ about, skew: about.now - this.env.now() });
+    if (about.work !== this.work.name) this.closed = "elsewhere";
+  }
+
+  #accept({ about, student, name, joined, onTime, late }: Own, key = this.#saved.me?.key ?? ""): void {
+    this.#describe(about);
+    this.remembered = this.#save({ me: { student, name, joined, key, ...(onTime && { onTime }), ...(late && { late }) }, joining: undefined, revoked: false });
+  }
+
+  #agree(base: string): void {
+    this.#save({ base, sent: [] });
+  }
+
+  async #replaceWork(text: string): Promise<void> {
+    if (!this.work.untouched() && this.work.text() !== text) this.#setAside(this.work.text());
+    await this.work.load(text);
+  }
+
+  #setAside(text: string): void {
+    const others = (this.env.store.read().earlier ?? this.earlier).filter((v) => v.text !== text);
+    if (!this.#save({ earlier: [{ at: this.now, text }, ...others].slice(0, maxEarlier) })) this.env.rescue(text);
+  }
+
+  #save(change: Saved): boolean {
+    if (this.#ended) return true;
+    this.#saved = { ...this.#saved, ...change };
+    return this.env.store.write({ ...this.env.store.read(), ...change });
+  }
+}

@@ -1,0 +1,89 @@
+// What the faults of "Break each box in turn" add to the headline. Only harm to data counts: nearly every design has a fault that causes
+// an outage.
+
+import type { DesignVerdict } from "../../../base/bridge/schema";
+import * as Say from "../../../base/words/design-sweep";
+import { Words } from "../../../base/words/design-sweep";
+import { refunded, sentence, Words as VerdictWords } from "../../../base/words/design-verdict";
+import { findingOf, type Finding } from "./finding";
+import { headlineText, type Headline } from "./headline";
+import { countOf, harmsOf, isSerious, sizeOf } from "./summary";
+
+/** What a run did to data. It is a warning if no request is known to be harmed. */
+interface Harm {
+  readonly what: string;
+  readonly tone: "failed" | "warning";
+}
+
+/** The result of one fault. */
+export interface Outcome {
+  readonly finding: Finding;
+  readonly harm?: Harm | undefined;
+  /** Whether an audit has read back every request. */
+  readonly audited: boolean;
+}
+
+export interface Fault {
+  readonly title: string;
+  /** Undefined until it has been tried. */
+  readonly outcome?: Outcome;
+}
+
+export interface Sweep {
+  readonly state: "off" | "running" | "unfinished" | "finished";
+  readonly faults: readonly Fault[];
+}
+
+/** Requests that are still waiting are late, which is no harm to data. */
+function isOnlyLate(v: DesignVerdict): boolean {
+  const counts = v.counts.filter((c) => c.name !== "waiting");
+  return countOf(v, "waiting") !== undefined && findingOf({ ...v, counts }).state !== "missed";
+}
+
+function harmOf(v: DesignVerdict, finding: Finding): Harm | undefined {
+  const count = harmsOf(v).find(isSerious), overwritten = countOf(v, "overwritten");
+  if (finding.state === "missed") {
+    const known = count && !v.stopped ? Say.harm(count.name, sizeOf(count)) : undefined;
+    return { what: known ?? Say.otherHarm(finding.text), tone: "failed" };
+  }
+  const losing = v.breaches?.find((b) => b.loses);
+  if (losing) return { what: Say.lostByPart(losing.part), tone: "warning" };
+  return v.undecided && overwritten ? { what: Say.overwritten(sizeOf(overwritten)), tone: "warning" } : undefined;
+}
+
+export function outcomeOf(v: DesignVerdict): Outcome {
+  const found = findingOf(v), isLate = isOnlyLate(v);
+  const text = v.refunded ? `${sentence(found.text)} ${refunded(v.refunded)}` : found.text;
+  const finding: Finding = { ...found, text, state: isLate ? "noted" : found.state };
+  const hasGaps = isLate || Boolean(v.unaudited?.length) || v.counts.some((c) => c.unmeasured || (c.ids && c.name === "unchecked"));
+  return { finding, harm: harmOf(v, finding), audited: v.chart.auditAt > 0 && finding.state !== "unmeasured" && !hasGaps };
+}
+
+/** Whether a design's own run leaves it open if the design can harm data. */
+export const needsSweep = (own: DesignVerdict): boolean => own.confirmed > 0 && outcomeOf(own).harm?.tone !== "failed";
+
+/** The index of the fault that the headline is about, or -1. Later results don't replace it, unless they are worse. */
+export function reportedFault(own: DesignVerdict, { faults }: Sweep): number {
+  const first = (tone: Harm["tone"]): number => faults.findIndex((f) => f.outcome?.harm?.tone === tone);
+  if (!needsSweep(own)) return -1;
+  // The design's own headline already has such a warning.
+  return first("failed") >= 0 || outcomeOf(own).harm ? first("failed") : first("warning");
+}
+
+function statusOf({ state, faults }: Sweep): string {
+  if (state === "running") return Words.trying;
+  if (state === "unfinished") return Words.unfinished;
+  if (state === "off" || !faults.length) return "";
+  const unaudited = faults.filter((f) => !f.outcome?.audited).length;
+  if (unaudited) return Say.unaudited(unaudited, faults.length);
+  return faults.some((f) => f.outcome?.harm) ? Say.nothingElse(faults.length) : Say.harmless(faults.length);
+}
+
+/** Adds a sweep to the headline of the design's own run. */
+export function withSweep(headline: Headline, own: DesignVerdict, sweep: Sweep): Headline {
+  if (!needsSweep(own)) return headline;
+  const fault = sweep.faults[reportedFault(own, sweep)], harm = fault?.outcome?.harm;
+  if (!fault || !harm) return { ...headline, also: `${headline.also} ${statusOf(sweep)}`.trim() };
+  const ownText = headlineText({ ...headline, also: headline.also.replace(VerdictWords.noHarm, "").trim() });
+  return { parts: [Say.under(fault.title), harm.what, ""], tone: headline.tone === "failed" ? "failed" : harm.tone, also: Say.ownRun(ownText) };
+}

@@ -1,0 +1,94 @@
+// The controls in an assignment's heading: releasing its grades, and the dialog that manages it.
+
+import { deleteAssignment, type Roster } from "../assignments/api";
+import { archiveButton, deadlineForm } from "../assignments/teacher/settings";
+import { ClassDialog } from "../../assembly/class-ui/class-dialog";
+import { h, setAttr, setText } from "../../base/dom/dom";
+import { drawSign, icon } from "../../drawing/draw/icon";
+import { confirmed } from "../results/detail";
+import { showDialog } from "../../assembly/room/title-row";
+import { Words as Assign } from "../../base/words/assign";
+import * as Say from "../../base/words/gradebook";
+import { Words } from "../../base/words/gradebook";
+import type { HomeworkRecord, Regrade } from "./homework-record";
+import { showRegrades } from "./regrade-dialog";
+
+const moreSign = "M10 4V5M10 9.5V10.5M10 15V16";
+
+export class HomeworkActions {
+  readonly #release = h("button", { type: "button", class: "ql-b", click: () => this.#pressRelease() });
+  readonly #review = h("button", { type: "button", class: "ql-b", click: () => this.#pressReview() });
+  readonly #date = h("span");
+  readonly #released = h("span", { class: "good" }, icon("ok"), this.#date);
+  readonly #deadline = h("button", { type: "button", class: "ql-as-link", click: () => this.#manage() }, Assign.changeDeadline);
+  readonly #more = h("button", { type: "button", class: "ql-b quiet", title: Assign.manage, click: () => this.#manage() }, drawSign(moreSign));
+  readonly element = h("div", { class: "ql-column-actions" }, this.#release, this.#review, this.#released, this.#deadline, this.#more);
+  #past = false;
+
+  constructor(
+    private readonly record: HomeworkRecord, private readonly refresh: () => Promise<void>, private readonly namesHidden: () => boolean,
+  ) {
+    setAttr(this.#more, "aria-label", Say.about(Assign.manage, record.homework.title));
+  }
+
+  update(releasable: number, regraded: number, past: boolean): void {
+    const { released } = this.record.homework;
+    if (releasable === 0 && document.activeElement === this.#release) this.#more.focus();
+    if (regraded === 0 && document.activeElement === this.#review) this.#more.focus();
+    this.#past = past;
+    setText(this.#review, Say.review(regraded));
+    this.#review.hidden = regraded === 0;
+    setText(this.#release, Say.release(releasable));
+    setText(this.#date, released ? Say.released(released) : "");
+    this.#release.classList.toggle("main", past);
+    this.#release.hidden = releasable === 0;
+    this.#released.hidden = releasable > 0 || regraded > 0 || !released;
+    this.#deadline.hidden = releasable > 0 || Boolean(released);
+  }
+
+  #pressRelease(): void {
+    if (this.#release.hasAttribute("aria-disabled")) return;
+    if (this.#past) {
+      void this.#send();
+      return;
+    }
+    const dialog = new ClassDialog();
+    const buttons = [dialog.cancel, h("button", { class: "ql-b main" }, this.#release.textContent)];
+    dialog.show(this.record.homework.title, [h("p", {}, Words.earlyRelease)], buttons, () => {
+      dialog.close();
+      void this.#send();
+    });
+  }
+
+  #pressReview(): void {
+    showRegrades(this.record, this.namesHidden(), (chosen) => void this.#send(chosen));
+  }
+
+  async #send(regrades?: readonly Regrade[]): Promise<void> {
+    setAttr(this.#release, "aria-disabled", "true");
+    await this.record.release(regrades);
+    await this.refresh();
+    setAttr(this.#release, "aria-disabled", undefined);
+  }
+
+  #manage(): void {
+    const { key, roster } = this.record;
+    if (!roster) return;
+    const managed = {
+      key,
+      now: roster,
+      set(next: Roster): void {
+        this.now = next;
+      },
+    };
+    const remove = async (): Promise<void> => {
+      await deleteAssignment(key);
+      dialog.close();
+      await this.refresh();
+    };
+    const dialog = showDialog(roster.title, h("div", { class: "ql-assign-settings" },
+      deadlineForm(managed, () => void this.refresh()),
+      archiveButton(managed),
+      confirmed(Assign.deleteAssignment, Assign.deleteAssignmentQuestion, remove)));
+  }
+}

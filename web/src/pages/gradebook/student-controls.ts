@@ -1,0 +1,46 @@
+// The panel that a name opens: rename, merge, undo a merge, and delete.
+
+import { help, report } from "../assignments/teacher/settings";
+import * as api from "../../clients/class-client/api";
+import type { Row, Student } from "../../clients/class-client/model";
+import { h, newId } from "../../base/dom/dom";
+import { confirmed, part } from "../results/detail";
+import * as Say from "../../base/words/gradebook";
+import { Words } from "../../base/words/gradebook";
+import { fieldForm } from "./field-form";
+import type { Term } from "./term";
+
+/** Names need not be unique, so each has the time when it joined. */
+const described = ({ name, joined }: Row): string => Say.joined(name, joined);
+
+function mergeForm(term: Term, student: string): HTMLElement | undefined {
+  const others = term.overview.students.filter((s) => s.student !== student).sort((a, b) => a.name.localeCompare(b.name));
+  if (others.length === 0) return undefined;
+  const select = h("select", {}, h("option", { value: "" }, Words.choose), ...others.map((s) => h("option", { value: s.student }, described(s))));
+  const form = fieldForm(Words.mergeWith, select, Words.merge, (into) => api.merge(term.teacher, student, into).then(() => term.refresh()));
+  form.append(help(Words.mergeAbout));
+  return form;
+}
+
+function mergedRow(term: Term, row: Row): HTMLElement {
+  const id = newId(), status = h("p", { role: "status" });
+  const undo = async (): Promise<string> => {
+    await api.unmerge(term.teacher, row.student);
+    await term.refresh();
+    return "";
+  };
+  return h("div", {},
+    h("p", { id, class: "dim" }, described(row)),
+    h("button", { type: "button", class: "ql-b", "aria-describedby": id, click: () => void report(status, undo) }, Words.undoMerge),
+    status);
+}
+
+export function studentControls(term: Term, { student, name, merged = [] }: Student): HTMLElement {
+  const rename = (to: string): Promise<void> => api.rename(term.teacher, student, to).then(() => term.refresh());
+  const remove = (): Promise<void> => api.remove(term.teacher, student).then(() => term.refresh());
+  return h("div", { class: "ql-assign-settings" },
+    fieldForm(Words.name, h("input", { value: name, dir: "auto", autocomplete: "off" }), Words.rename, rename),
+    mergeForm(term, student),
+    merged.length > 0 && part(Words.mergedRows, "", ...merged.map((row) => mergedRow(term, row))),
+    confirmed(Words.deleteStudent, Say.deleteStudentQuestion(name), remove));
+}

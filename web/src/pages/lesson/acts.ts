@@ -1,0 +1,53 @@
+// What can be done to a figure with one press, and the way back to how it was.
+
+import { h } from "../../base/dom/dom";
+import { icon } from "../../drawing/draw/icon";
+import { alive, handOver, inSight, labFor, revealFigure, textOf, type Lab, type Shown } from "./figures";
+import { say } from "./words";
+
+export function serveActs(article: HTMLElement): void {
+  article.addEventListener("click", (e) => {
+    const button = e.target instanceof Element ? e.target.closest<HTMLElement>("button[data-act]") : null;
+    const lab = button && labFor(button);
+    if (button && lab) void act(lab, button);
+  });
+  for (const lab of article.querySelectorAll<Lab>("quorum-lab")) if (firstButton(lab) || lab.getAttribute("tools")) offerStart(lab);
+}
+
+const firstButton = (lab: Lab): Element | null => (lab.closest("ql-spread") ?? lab).querySelector("[data-act]");
+
+/** Does what a button says, line by line, and lets the run go on: what comes of it is the point. */
+async function act(lab: Lab, button: HTMLElement): Promise<void> {
+  const lines = button.dataset["act"] ?? "";
+  if (!lab.contains(button) && !inSight(lab)) revealFigure(lab);
+  const conductor = await alive(lab);
+  // Where something is to be decided first, the figure says so.
+  if (conductor.shut) return conductor.play();
+  const isOnlyChange = conductor.unchanged;
+  for (const line of lines.split("\n").map((l) => l.trim()).filter(Boolean)) {
+    if (!(await conductor.act(line))) continue;
+    // The message that it is about has come since: the figure goes back to where it was on its way.
+    if (!/^(drop|deliver|delay|duplicate) /.test(line)) return;
+    await conductor.show(lab.getAttribute("at") ?? "0ms", { keepsSettings: true });
+    if (await conductor.act(line)) return;
+  }
+  button.dispatchEvent(new CustomEvent("ql-acted", { bubbles: true, detail: isOnlyChange }));
+  // A challenge may need several actions at one moment.
+  if (!lab.closest(".ql-tried")) conductor.play();
+}
+
+/** Once a hand has changed the run, it can be had as it was. */
+function offerStart(lab: Lab): void {
+  const again = h("button", { type: "button", class: "ql-b quiet", slot: "again", hidden: true, click: () => {
+    handOver(lab, "returned");
+    void alive(lab).then((conductor) => conductor.open(textOf(lab), lab.getAttribute("at") ?? ""));
+  } }, icon("restart"), say("startAgain"));
+  const text = lab.closest("ql-spread")?.querySelector(".ql-beside");
+  (text ? (firstButton(lab)?.parentElement ?? text) : lab).append(again);
+  let first: string | undefined;
+  lab.addEventListener("ql-moment", (e) => {
+    const { text } = (e as CustomEvent<Shown>).detail;
+    first ??= text;
+    again.hidden = text === first;
+  });
+}

@@ -1,0 +1,185 @@
+// Keeps a pinned figure at the moment of the step that is being read. Scrolling moves only the figure: never the page or the
+// focus. It also leaves alone a figure that the reader controls, a running prediction, and a curtain.
+
+import { setAttr } from "../../base/dom/dom";
+import { alive, branchOf, inView, isPinned, type Lab } from "./figures";
+import type { Prediction } from "./predict";
+import { StepRail } from "./step-rail";
+import { isOpen, stepsOf, type Step } from "./steps";
+import { say } from "./words";
+
+/** The step being read is the last one that begins above this share of the text's visible height. */
+const readingLine = 0.4;
+/** Scrolling has come to rest after this long, in ms. */
+const restMs = 90;
+
+export class Follower {
+  readonly #steps: readonly Step[];
+  readonly #rail = new StepRail({ go: (step) => this.#goTo(step), follow: () => this.#followText(), fold: () => this.#fold() });
+  /** The buttons that the reader has pressed, or has skipped by selecting a step. */
+  readonly #actionsDone = new Set<EventTarget | null | undefined>();
+  /** The button whose action the figure shows. Only a step that describes that action may replace it. */
+  #pressed: EventTarget | null = null;
+  #following = true;
+  /** The index of the step at the reading line: -1 before the first, and the number of open steps at an open prediction. */
+  #read = -1;
+  /** The step that the figure shows. Invariant: undefined unless following. */
+  #shown: Step | undefined;
+  #restTimer: ReturnType<typeof setTimeout> | undefined;
+
+  /** openPrediction returns the figure's first unanswered prediction. */
+  constructor(private readonly spread: HTMLElement, readonly lab: Lab, private readonly openPrediction: () => Prediction | undefined) {
+    this.#steps = stepsOf(spread, lab);
+    lab.append(this.#rail.element);
+    addEventListener("scroll", () => this.#awaitRest(), { passive: true });
+    lab.addEventListener("ql-alive", () => this.#awaitRest());
+    lab.addEventListener("ql-taken", () => this.#setFollowing(false));
+    lab.addEventListener("ql-comparing", () => this.#setFollowing(false));
+    lab.addEventListener("ql-returned", () => this.#setFollowing(true));
+    lab.addEventListener("ql-linked", (e) => this.#onLink((e as CustomEvent<Element>).detail));
+    spread.addEventListener("ql-acted", (e) => this.#onAction(e.target, (e as CustomEvent<boolean>).detail));
+    spread.addEventListener("click", (e) => this.#onClick(e.target));
+    spread.addEventListener("focusin", (e) => this.#uncover(e.target));
+    this.#draw();
+  }
+
+  /** Called when a prediction has opened or closed steps. */
+  refresh(): void {
+    this.#read = Math.min(this.#read, this.#indexAtLine());
+    if (this.#shown && !this.#open.includes(this.#shown)) this.#shown = undefined;
+    this.#draw();
+  }
+
+  get #open(): Step[] {
+    const prediction = this.openPrediction();
+    return this.#steps.filter((step) => isOpen(step, prediction));
+  }
+
+  /** Where the visible text begins while the figure is pinned, in px from the top of the window. */
+  get #textTop(): number {
+    const bars = parseFloat(getComputedStyle(this.spread).getPropertyValue("--ql-bars")) || 0;
+    return bars + (this.spread.dataset["place"] === "top" ? this.lab.offsetHeight : 0);
+  }
+
+  get #line(): number {
+    return this.#textTop + readingLine * (innerHeight - this.#textTop);
+  }
+
+  #indexAtLine(): number {
+    const line = this.#line, elements = [...this.#open.map((step) => step.element), this.openPrediction()?.form];
+    return elements.findLastIndex((element) => element && element.getBoundingClientRect().top <= line);
+  }
+
+  #awaitRest(): void {
+    clearTimeout(this.#restTimer);
+    this.#restTimer = setTimeout(() => this.#onRest(), restMs);
+  }
+
+  #onRest(): void {
+    if (!this.lab.conductor || !isPinned(this.lab) || !inView(this.spread)) return;
+    const before = this.#read, now = this.#indexAtLine();
+    if (now === before) return;
+    this.#read = now;
+    // The reader has selected a step, and the reading line is only catching up with it.
+    const catchesUp = this.#shown !== undefined && (now - before) * (this.#open.indexOf(this.#shown) - now) >= 0;
+    if (this.#following && !catchesUp) this.#showRead(now === before + 1);
+  }
+
+  /** Shows the moment of whatever is at the reading line. */
+  #showRead(glides: boolean): void {
+    const { lab } = this, { conductor } = lab, step = this.#open[this.#read], prediction = this.openPrediction();
+    const isHeld = conductor?.veiled || prediction?.waits === false || this.#awaitedAction !== undefined;
+    const undoesAction = this.#pressed !== null && step?.action !== this.#pressed;
+    if (conductor && !isHeld && !undoesAction) {
+      this.#pressed = null;
+      const atQuestion = this.#read >= 0 ? prediction : undefined;
+      const at = step?.at ?? atQuestion?.gate ?? lab.getAttribute("at") ?? "0ms";
+      const branch = step?.branch ?? atQuestion?.form.dataset["branch"] ?? branchOf(lab);
+      this.#shown = step;
+      this.spread.toggleAttribute("data-begun", true);
+      void conductor.follow(at, { branch, view: step?.link.dataset["view"], glides });
+    }
+    this.#draw();
+  }
+
+  get #awaitedAction(): HTMLElement | undefined {
+    const action = this.#open[this.#read]?.action;
+    return this.#actionsDone.has(action) ? undefined : action;
+  }
+
+  #setFollowing(following: boolean, shown?: Step): void {
+    this.#following = following;
+    this.#pressed = null;
+    this.#shown = shown;
+    // Scrolling that is not yet at rest came before this, and must not override it.
+    this.#read = this.#indexAtLine();
+    this.spread.toggleAttribute("data-begun", true);
+    if (!following) this.lab.conductor?.stopFollowing();
+    this.#draw();
+  }
+
+  #followText(): void {
+    this.#setFollowing(true);
+    this.#actionsDone.add(this.#awaitedAction);
+    this.#showRead(false);
+    // The button that had the focus is hidden now.
+    this.lab.shadowRoot?.querySelector<HTMLElement>(".lab")?.focus({ preventScroll: true });
+  }
+
+  /** A link in the text has set the moment. */
+  #onLink(link: Element): void {
+    const step = this.#open.find(({ element }) => element.contains(link));
+    this.#actionsDone.add(step?.action);
+    this.#setFollowing(true, step);
+  }
+
+  /** The steps that describe an action may replace the reader's run with the lesson's, in which the same happens. */
+  #onAction(button: EventTarget | null, isOnlyChange: boolean): void {
+    this.#actionsDone.add(button);
+    const isDescribed = this.#steps.some((step) => step.action === button);
+    if (!isDescribed || !isOnlyChange) return;
+    this.#setFollowing(true);
+    this.#pressed = button;
+  }
+
+  /** A click on a step's number or text counts as one on its link. */
+  #onClick(target: EventTarget | null): void {
+    if (!(target instanceof Element) || target.closest("a, .ql-definition")) return;
+    const selectsText = getSelection()?.isCollapsed === false;
+    if (isPinned(this.lab) && !selectsText) this.#open.find(({ element }) => element.contains(target))?.link.click();
+  }
+
+  /** The reader has selected a step under the figure, so the text comes along. */
+  #goTo({ element, link }: Step): void {
+    if (isPinned(this.lab)) scrollBy({ top: element.getBoundingClientRect().top - this.#line + 8, behavior: "instant" });
+    link.click();
+  }
+
+  #fold(): boolean {
+    void alive(this.lab).then((conductor) => conductor.pause());
+    return this.lab.toggleAttribute("data-folded");
+  }
+
+  /** Browsers don't know that a figure on top covers what the keyboard has reached. */
+  #uncover(focused: EventTarget | null): void {
+    if (!(focused instanceof Element) || !focused.matches("[data-place=top] > .ql-beside :focus-visible")) return;
+    requestAnimationFrame(() => {
+      const covered = this.lab.getBoundingClientRect().bottom - focused.getBoundingClientRect().top;
+      if (covered > 0) scrollBy({ top: focused.getBoundingClientRect().top - this.#textTop - 8, behavior: "instant" });
+    });
+  }
+
+  #draw(): void {
+    const steps = this.#open, current = this.#shown, following = this.#following, waitsFor = this.#waitsFor(steps);
+    for (const step of this.#steps) setAttr(step.link, "aria-current", step === current ? "step" : undefined);
+    this.#rail.show({ steps, current, following, waitsFor, action: this.#awaitedAction?.textContent });
+    const guided = following && (steps.length > 0 || waitsFor !== "");
+    this.lab.toggleAttribute("data-guided", guided);
+  }
+
+  #waitsFor(steps: readonly Step[]): string {
+    if (this.#awaitedAction) return say("pressFirst");
+    const atQuestion = steps.length === 0 || this.#read === steps.length;
+    return atQuestion && this.openPrediction()?.waits ? say("predictFirst") : "";
+  }
+}

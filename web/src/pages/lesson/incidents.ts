@@ -1,0 +1,120 @@
+// Incidents: finished runs that each contain one fault. The reader sees only what an operator would, and names the cause. Then the full run
+// is revealed, and a button leads to the next incident.
+
+import { h } from "../../base/dom/dom";
+import { icon } from "../../drawing/draw/icon";
+import { alive, attend, revealFigure, type Lab } from "./figures";
+import type { Notes } from "../page/kept";
+import { Options } from "./options";
+import * as Say from "../../base/words/incidents";
+import { Words } from "../../base/words/incidents";
+import { say } from "./words";
+
+class Incidents {
+  readonly #runs: readonly HTMLElement[];
+  readonly #options: readonly Options[];
+  readonly #name: string;
+  readonly #submit = h("button", { type: "submit", class: "ql-b main" });
+  readonly #restart = h("button", { type: "button", class: "ql-b quiet", click: () => this.#reset() }, icon("restart"), Words.fromTheFirst);
+  readonly #count = h("p", { class: "ql-status", role: "status" });
+  readonly #figure = h("figure", { class: "ql-figure ql-breakout wide" });
+  #lab: Lab | undefined;
+  /** The reader's answers so far. */
+  #chosen: string[];
+  /** The index of the current incident. */
+  #current: number;
+
+  constructor(private readonly form: HTMLFormElement, private readonly notes: Notes) {
+    this.#name = `incidents-${form.dataset["incidents"] ?? ""}`;
+    this.#runs = [...form.querySelectorAll<HTMLElement>("[data-run]")];
+    this.#options = this.#runs.map((run) => new Options(run, () => this.#show(), (at) => void this.#reveal(at)));
+    this.#chosen = (notes.get(this.#name) ?? "").split(" ").filter(Boolean);
+    this.#current = Math.min(this.#chosen.length, this.#runs.length - 1);
+    form.append(h("div", { class: "ql-ctl" }, this.#submit, this.#restart, this.#count));
+    form.addEventListener("submit", (e) => {
+      e.preventDefault();
+      this.#onSubmit();
+    });
+    this.#chosen.forEach((value, i) => this.#answer(i, value));
+    this.#show();
+  }
+
+  get #answered(): boolean {
+    return this.#current < this.#chosen.length;
+  }
+
+  #onSubmit(): void {
+    const options = this.#options[this.#current];
+    if (!this.#lab) return void this.#open();
+    if (this.#answered) {
+      this.#current++;
+      return void this.#open();
+    }
+    if (options?.value === undefined) {
+      this.#count.textContent = say("chooseFirst");
+      options?.inputs[0]?.focus();
+      return;
+    }
+    this.#chosen.push(options.value);
+    this.notes.set(this.#name, this.#chosen.join(" "));
+    const feedback = this.#answer(this.#current, options.value), see = feedback?.dataset["see"] ?? this.#runs[this.#current]?.querySelector<HTMLElement>("[data-see]")?.dataset["see"];
+    this.#show();
+    if (see !== undefined) void this.#reveal(see);
+    if (feedback) attend(feedback);
+  }
+
+  #answer(i: number, value: string): HTMLElement | undefined {
+    const options = this.#options[i];
+    if (!options) return undefined;
+    options.value = value;
+    return options.answer({ mine: say("yourAnswer"), right: say("rightAnswer") });
+  }
+
+  /** Shows the current incident's run from the operator's viewpoint. */
+  async #open(): Promise<void> {
+    const run = this.#runs[this.#current], { view = "" } = this.form.dataset;
+    if (!run) return;
+    const lab = h("quorum-lab" as "div", {
+      controls: "lesson", scenario: run.dataset["run"], at: run.dataset["at"], stop: run.dataset["at"], view: `narration ${view}`, tools: "", speed: "1/20", curtain: this.#answered ? undefined : "*",
+    }) as HTMLElement as Lab;
+    this.#lab = lab;
+    this.#figure.replaceChildren(h("figcaption", {}, h("b", {}, Say.incident(this.#current + 1, this.#runs.length))), lab);
+    this.form.before(this.#figure);
+    this.#show();
+    await alive(lab);
+    if (lab === this.#lab) revealFigure(lab);
+  }
+
+  /** Reveals the full run, at the moment that shows the fault. */
+  async #reveal(at: string): Promise<void> {
+    if (!this.#lab) await this.#open();
+    const lab = this.#lab;
+    if (!lab) return;
+    const conductor = await alive(lab);
+    conductor.veil();
+    conductor.gate();
+    await conductor.show(at, { why: true });
+  }
+
+  #reset(): void {
+    this.#chosen = [];
+    this.#current = 0;
+    this.notes.set(this.#name, undefined);
+    for (const options of this.#options) options.reset();
+    void this.#open();
+  }
+
+  #show(): void {
+    const { length } = this.#runs, done = this.#chosen.length, right = this.#options.slice(0, done).filter((o) => o.isRight).length, last = this.#answered && this.#current === length - 1;
+    this.#runs.forEach((run, i) => (run.hidden = !this.#lab && !this.#answered ? true : i !== this.#current));
+    this.#submit.hidden = last;
+    this.#restart.hidden = !last;
+    this.#submit.replaceChildren(...(!this.#lab && !this.#answered ? [icon("play"), say("start")] : this.#answered ? [icon("play"), Words.next] : [say("answer")]));
+    const enough = Number(this.form.dataset["enough"]);
+    this.#count.textContent = done ? `${Say.named(right, done)} ${done < length ? "" : right >= enough ? Words.enough : Say.tooFew(enough)}`.trim() : "";
+  }
+}
+
+export function serveIncidents(article: HTMLElement, notes: Notes): void {
+  for (const form of article.querySelectorAll<HTMLFormElement>("form[data-incidents]")) new Incidents(form, notes);
+}

@@ -1,0 +1,43 @@
+// Checks the solutions that students' browsers report, one at a time.
+
+import type { AttemptResult } from "../../../assembly/room/records";
+
+/** How long to wait before retrying the checks that gave no result, in ms. */
+const retryAfter = 15_000;
+
+const keyOf = ({ c, p, digest, acts, tries }: AttemptResult): string => [c, p, digest, acts, tries].join(" ");
+
+export class Claims {
+  /** undefined while a check is running, or waiting for its retry. */
+  readonly #results = new Map<string, boolean | undefined>();
+  #busy = false;
+
+  /** check resolves to whether an attempt reaches its goal. It may reject, or resolve to undefined, if it can't tell. */
+  constructor(private readonly check: (attempt: AttemptResult) => Promise<boolean | undefined>, private readonly changed: () => void) {}
+
+  /** Whether a claim is true, or undefined if it isn't checked yet. */
+  holds(attempt: AttemptResult): boolean | undefined {
+    return this.#results.get(keyOf(attempt));
+  }
+
+  /** Starts the next check, unless one is running. Its end calls changed, whose handler should call this again. */
+  next(attempts: readonly AttemptResult[]): void {
+    const attempt = this.#busy ? undefined : attempts.find((a) => a.goal && !this.#results.has(keyOf(a)));
+    if (attempt) void this.#run(attempt);
+  }
+
+  async #run(attempt: AttemptResult): Promise<void> {
+    const key = keyOf(attempt);
+    this.#busy = true;
+    const result = await this.check(attempt).catch(() => undefined);
+    this.#results.set(key, result);
+    this.#busy = false;
+    if (result === undefined) {
+      setTimeout(() => {
+        this.#results.delete(key);
+        this.changed();
+      }, retryAfter);
+    }
+    this.changed();
+  }
+}

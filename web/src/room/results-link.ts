@@ -1,9 +1,0 @@
-// The link to a room's results. It opens a new tab, so that the teacher stays in the room.
-
-import { h } from "../dom/dom";
-import { Words } from "../words/faces";
-
-export const resultsPath = (code: string): string => `/room/${code}/results`;
-
-export const resultsLink = (code: string, label: string = Words.results): HTMLAnchorElement =>
-  h("a", { class: "ql-b", href: resultsPath(code), target: "_blank", "data-do": "results" }, label);

@@ -1,0 +1,44 @@
+// Measures the least height of a lesson's framed figure, so that its page can place it before it is live.
+
+import { isSystem } from "../../model/engine/program";
+import type { Figure } from "../../figure/figure";
+import { narrowInColumnBelow } from "../../figure/widths";
+import { partsRowHeight } from "../../assembly/layouts/framed-figure";
+import { trimming } from "../../assembly/layouts/trim-stage";
+import { Picture } from "../../drawing/picture/picture";
+
+/** The figure's widths on small and ordinary phones, in the two columns, and inline. */
+const widths = [344, 374, 680, 840, 1120];
+/** The least heights of a cluster without a stage, and of panels, which only a browser can measure. */
+const minCircles = 250, minPanels = 240;
+/** These views are lists that grow with the run. */
+const longViews = ["consistency", "history", "joined-logs", "trace-subject"], minLongView = 380;
+/** What the space-time diagram has above it and, for bulk traffic, below it. */
+const spaceTimeHeading = 40, trafficCharts = 220;
+
+/** The height of a frame's rows other than its views. Must match framed-figure.css. */
+export function heightAroundViews(figure: Element, width: number): number {
+  const narrow = width < narrowInColumnBelow, has = (selector: string): boolean => figure.querySelector(selector) !== null;
+  const tools = has(".ql-tools") && !narrow ? 36 : 0;
+  const top = !has(".top") ? 0 : narrow && !has(".views") ? 32 : 44;
+  const narration = has(".silent") ? 0 : narrow ? 38 : 48;
+  return tools + top + narration + (narrow ? 45 : 56);
+}
+
+/** Returns a list for listedHeight in page/placement.ts. */
+export function frameHeights(figure: Figure): string {
+  const shown = figure.shown(), { element, options } = figure;
+  if (!shown) throw new Error("the figure has not been drawn");
+  const view = trimming(options.hide ?? [])(shown), { frame, decl, t } = view;
+  const has = (pane: string): boolean => element.querySelector(`[data-pane="${pane}"]`) !== null;
+  const stageHeight = (width: number): number => {
+    const svg = document.createElementNS("http://www.w3.org/2000/svg", "svg"), height = frame.stage ? 1 : minCircles;
+    new Picture(svg).render({ width, height, maxHeight: height, unscaled: true, lossless: true, decl, frame, t, flying: [], changed: new Set() });
+    return Math.ceil(Number(svg.getAttribute("height"))) + (isSystem(view.session.module) ? partsRowHeight : 0);
+  };
+  const spaceTime = has("spacetime") ? figure.diagram.height(view) + spaceTimeHeading + (decl.masses ? trafficCharts : 0) : 0;
+  const panels = options.view?.some((name) => longViews.includes(name)) ? minLongView : minPanels;
+  const others = Math.max(spaceTime, has("details") ? panels : 0);
+  const leastAt = (width: number): number => heightAroundViews(element, width) + Math.max(others, has("cluster") ? stageHeight(width) : 0);
+  return widths.map((width) => `${width}:${leastAt(width)}`).join(" ");
+}

@@ -1,0 +1,127 @@
+package browsertest
+
+import (
+	"testing"
+
+	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/chromedp/kb"
+
+	"quorumlab/web/tests/internal/testkit"
+)
+
+func TestScrollingLeadsAFigureUntilTheReaderTakesOver(t *testing.T) {
+	t.Parallel()
+	p := open(t, "/lessons/elections", sight{width: 1366, height: 768, theme: "light"})
+	p.kit().FollowElection()
+	p.run(lessonHelpers + `; window.announced = () => $in(first, '[role=log]')[0].textContent; await readStep(first, 2); window.y = scrollY`)
+	p.until("the next step follows", `led(first).time === 228465 && $in(first, '.narr')[0].innerText.includes('n4 becomes leader')`)
+	p.must("scrolling announces nothing, and moves neither the page nor the focus",
+		`!announced().includes('n4 becomes leader') && scrollY === y && document.activeElement === document.body`)
+	p.must("the figure shows only what it lists", `$in(first, '.scoreboard > div').length === 1 && !$in(first, '.cluster')[0].textContent.includes('Logs')`)
+	p.run(`stepsOf(first)[2].querySelector('a[data-moment]').focus()`)
+	p.press(kb.Enter)
+	p.until("activating the step announces it", `announced().includes('n4 becomes leader')`)
+
+	p.click(`press(first, 'Step back')`)
+	p.until("the reader has the figure", `currentStep(first) < 0 && led(first).time < 228465`)
+	p.run(`window.left = led(first).event; await readStep(first, 0)`)
+	p.must("scrolling leaves it alone", `led(first).event === left`)
+	p.click(`does(on(first), 'Follow the text')`)
+	p.until("it follows again", `currentStep(first) >= 0`)
+
+	p.run(`window.second = 'split-vote'; await readStep(second, 0)`)
+	p.until("the second figure follows", `isLive(second) && currentStep(second) === 0`)
+	p.run(`window.slider = spreadOf(second).querySelector('[type=range]'); slider.value = 150; slider.dispatchEvent(new Event('input'))`)
+	p.until("a slider changes the run", `!led(second).brought`)
+	p.run(`await readStep(second, 1)`)
+	p.must("scrolling doesn't undo that", `slider.value === '150' && !led(second).brought`)
+	p.run(`const restoring = led(second).follow('1ms', {glides: false});
+		slider.value = 200; slider.dispatchEvent(new Event('input')); await restoring; window.overtaken = led(second).brought`)
+	p.until("a slider wins over a step that is still loading", `!overtaken && slider.value === '200' && led(second).text.includes('200ms')`)
+
+	p.run(`window.third = 'two-leaders'; await readAt(third, form('.ql-predict'))`)
+	p.until("the third figure is live", `isLive(third)`)
+	p.run(`await readAt(third, form('.ql-predict').querySelector('[data-controls]'))`)
+	p.must("a prediction stays closed", `led(third).time === 18413 &&
+		on(third).querySelectorAll('.ql-rail li').length === stepsOf(third).filter(s => !s.closest('.ql-explain')).length`)
+
+	p.run(`dispatchEvent(new Event('beforeprint'))`)
+	call(p, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: "print"})
+	p.must("paper has one column, with the first frame", `getComputedStyle(spreadOf(first)).display === 'block' &&
+		spreadOf(first).querySelector('ql-first').checkVisibility() && !on(first).checkVisibility()`)
+}
+
+func TestAFigureOnTopOfAPhoneFollowsAnActionAndCoversNoFocus(t *testing.T) {
+	t.Parallel()
+	p := open(t, "/lessons/elections", readingPhone)
+	p.run(lessonHelpers + testkit.StepHelpers + `window.first = 'leader-crash'; await readStep(first, 0)`)
+	p.until("the figure is live", `isLive(first)`)
+	p.run(`spreadOf(first).querySelector('[data-act]').click()`)
+	p.until("the run plays on after the crash", `led(first).time > 35413`)
+	p.run(`led(first).pause(); await readAt(first, spreadOf(first).querySelector('[data-act]').parentElement)`)
+	p.must("the crash stays until a step describes it", `!led(first).unchanged`)
+	p.run(`await readStep(first, 1)`)
+	p.until("the steps follow the action that the text asked for", `currentStep(first) === 1 && led(first).time === 225102`)
+	p.run(`on(first).querySelector('[aria-label="Next step"]').click()`)
+	p.until("Next step brings the text along", `currentStep(first) === 2 &&
+		(r => r.top > on(first).offsetHeight && r.bottom < innerHeight)(stepsOf(first)[2].getBoundingClientRect())`)
+	p.run(`spreadOf(first).querySelector('[data-act]').focus({preventScroll: true})`)
+	p.press(kb.Tab)
+	p.until("the focus is below the figure", `document.activeElement.getBoundingClientRect().top >= on(first).getBoundingClientRect().bottom`)
+	p.run(`await led(first).show('34ms', {branch: 'main'}); await led(first).act('crash n2'); spreadOf(first).querySelector('[data-act]').click()`)
+	p.until("the reader keeps a run that has another change too", `led(first).time > 35413 && does(on(first), 'Follow the text')?.checkVisibility()`)
+	p.run(`led(first).pause(); does(on(first), 'Hide').click()`)
+	p.must("Hide leaves only the controls", `on(first).offsetHeight < 50 && does(on(first), 'Show figure')`)
+}
+
+func TestTheActionThatStepsWaitForIsRepeatedUnderTheFigure(t *testing.T) {
+	t.Parallel()
+	p := open(t, "/lessons/elections", readingLaptop)
+	p.run(lessonHelpers + testkit.StepHelpers + `window.first = 'leader-crash'; await readStep(first, 2)`)
+	p.until("the button is there", `isLive(first) && does(on(first), 'Crash n1')`)
+	p.run(`does(on(first), 'Crash n1').click()`)
+	p.until("it shows the step being read", `currentStep(first) === 2 && led(first).time === 228465`)
+}
+
+func TestAButtonThatRewindsToItsMessageKeepsTheReadersSwitch(t *testing.T) {
+	t.Parallel()
+	p := open(t, "/lessons/calls-and-timeouts", readingLaptop)
+	p.run(lessonHelpers + testkit.StepHelpers + `window.one = 'key'; window.toggle = spreadOf(one).querySelector('[data-bind]'); await readStep(one, 2)`)
+	p.until("the figure is live", `isLive(one)`)
+	p.run(`stepsOf(one)[2].querySelector('a').click()`)
+	p.until("the response is long gone", `led(one).time === 908831`)
+	p.run(`toggle.click()`)
+	p.until("the card is charged twice", `$in(one, '.cluster')[0].textContent.includes('2 charges')`)
+	p.run(`spreadOf(one).addEventListener('ql-acted', () => window.acted = true); spreadOf(one).querySelector('[data-act]').click()`)
+	p.until("the response is dropped again, and playback ends", `window.acted && !led(one).playing && led(one).time > 900000`)
+	p.must("the switch still applies", `toggle.checked && $in(one, '.cluster')[0].textContent.includes('2 charges')`)
+}
+
+func TestAComparisonShowsOnlyWhatItsFigureDoes(t *testing.T) {
+	t.Parallel()
+	p := open(t, "/lessons/two-phase-commit", readingPhone)
+	p.run(lessonHelpers + testkit.StepHelpers + `window.one = 'two-pasts'; await readStep(one, 0)`)
+	p.until("the figure is live", `isLive(one)`)
+	p.run(`$in(one, '.compares')[0].click()`)
+	p.until("both runs are drawn", `$in(one, '.half .cluster:has(.sg-card)').length === 2`)
+	p.must("nothing is added", `!$in(one, '.half :is(.scoreboard, .st)').length && !$in(one, '.halves')[0].textContent.includes('alice pays')`)
+	p.until("both fit the screen", `$in(one, '.halves')[0].offsetHeight + $in(one, '.ql-ctl.bar')[0].offsetHeight < innerHeight`)
+}
+
+func TestAChallengeKeepsItsPictureBesideItsTaskAndVerdict(t *testing.T) {
+	t.Parallel()
+	p := open(t, "/lessons/elections", readingLaptop)
+	p.run(lessonHelpers + `window.task = document.querySelector('.ql-task'); task.scrollIntoView({behavior: 'instant'});
+		window.part = s => task.querySelector('quorum-lab')?.shadowRoot?.querySelector(s);
+		window.fits = e => (r => r.top >= 0 && r.bottom <= innerHeight)(e.getBoundingClientRect())`)
+	p.until("it can be started", `does(task, 'Start')`)
+	p.click(`does(task, 'Start')`)
+	p.until("it has begun", `task.querySelector('button.ql-chip') && part('.cluster text') && fits(task.querySelector('figure'))`)
+	p.must("it hides what it names", `!part('.cluster').textContent.includes('Logs')`)
+	p.run(`task.querySelector('button.ql-chip').click()`)
+	p.until("the menu is open", `part('.ql-pop details')`)
+	p.run(`part('.ql-pop details').open = true`)
+	p.until("the form that unfolds stays in the window", `fits(part('.ql-pop'))`)
+	p.run(`does(task, 'Run to the end').click()`)
+	p.until("the verdict is in view with the picture", `verdict(0)?.matches('form .missed') && fits(verdict(0)) && fits(part('.cluster'))`)
+}

@@ -1,0 +1,20 @@
+package gradingtest
+
+import (
+	"os"
+	"regexp"
+	"testing"
+
+	"quorumlab/web/tests/internal/testkit"
+)
+
+// Package answerkey tests the native grader on the same cases.
+func TestALessonsAnswersScoreAsTheyDoNatively(t *testing.T) {
+	cases, err := os.ReadFile("../../../server/internal/coursework/answerkey/testdata/grades.json")
+	if err != nil {
+		t.Fatal(err)
+	}
+	if out := testkit.Node(t, "lesson.ts", string(cases)); !regexp.MustCompile(`^[1-9]\d* cases\n$`).Match(out) {
+		t.Errorf("%s", out)
+	}
+}

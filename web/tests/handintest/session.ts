@@ -1,0 +1,342 @@
+// Runs each case in a new world, and prints JSON: its failure, or "", by its name.
+
+import { textMax } from "../../src/pages/assignments/api";
+import { warning } from "../../src/pages/assignments/student/status";
+import { Words } from "../../src/base/words/hand-in";
+import { Device, due, starter, World } from "./world";
+
+function same(got: unknown, want: unknown): void {
+  if (JSON.stringify(got) !== JSON.stringify(want)) throw new Error(`got ${JSON.stringify(got)}, want ${JSON.stringify(want)}`);
+}
+
+const handedIn = (d: Device, attempt: number): void => same(d.status.replace(/^Handed in .*, /, ""), `attempt ${attempt}`);
+const earlier = (d: Device): string[] => d.session.earlier.map((v) => v.text);
+const refusal = ({ session: { attempt } }: Device): string | false => attempt?.is === "refused" && attempt.why.code;
+
+/** A device on which Ada has handed in "one". */
+async function ada(world: World): Promise<Device> {
+  const device = new Device(world);
+  device.type("one");
+  await device.session.handIn("Ada");
+  return device;
+}
+
+/** Ada's two devices, after the second has saved "newer". */
+async function twoDevices(world: World): Promise<[Device, Device]> {
+  const first = await ada(world), second = new Device(world);
+  await second.session.openLink(first.link);
+  same(second.text, "one");
+  second.type("newer");
+  await world.pass(20_000);
+  same(world.newest("Ada"), "newer");
+  return [first, second];
+}
+
+/** A device with Ada's key for the class whose homework this is. */
+function inClass(world: World): Device {
+  world.course = "C";
+  if (!world.students.has("Ada")) world.students.set("Ada", { name: "Ada", key: "class key" });
+  return Object.assign(new Device(world), { classKey: "class key" });
+}
+
+const cases: Record<string, (world: World) => Promise<void>> = {
+  async "the status follows the work, and a submission can be fetched after a draft"(world) {
+    const d = await ada(world), receipt = d.session.me?.onTime;
+    handedIn(d, 1);
+    d.type("two");
+    same(d.status, Words.changed);
+    await world.pass(20_000);
+    same(receipt && (await d.session.submission(receipt)), "one");
+    await d.session.handIn();
+    handedIn(d, 2);
+  },
+
+  async "lost answers and a hanging server give one student and one attempt"(world) {
+    const d = new Device(world);
+    d.type("one");
+    world.faults = ["lost", "", "hangs", "rate", "lost"];
+    void d.session.handIn("Ada");
+    await world.pass(10_000);
+    same(d.status, Words.waiting);
+    await world.pass(60_000);
+    handedIn(d, 1);
+    same(world.requests, ["join", "join", "hand-in", "hand-in", "hand-in", "hand-in"]);
+  },
+
+  async "a join whose answer was lost can be repeated after a reload"(world) {
+    const d = new Device(world);
+    world.faults = ["lost"];
+    await d.session.join("Ada").catch(() => undefined);
+    await d.reload();
+    await d.session.join(d.session.joiningAs ?? "");
+    same(d.session.me?.name, "Ada");
+  },
+
+  async "after a reload the status is the server's"(world) {
+    for (const [fault, text] of [["down", "two"], ["lost", "three"]] as const) {
+      world.students.clear();
+      const d = await ada(world);
+      d.type(text);
+      world.faults = [fault];
+      void d.session.handIn();
+      await world.pass(0);
+      await d.reload();
+      if (fault === "lost") handedIn(d, 2);
+      else same(d.status, Words.changed);
+    }
+  },
+
+  async "retries back off, send the text from the press, and can be stopped"(world) {
+    const d = await ada(world);
+    d.type("two");
+    world.faults = Array<string>(100).fill("down");
+    void d.session.handIn();
+    d.type("three");
+    await world.pass(60_000);
+    same(world.faults.length > 85, true);
+    world.faults = [];
+    d.session.retryNow();
+    await world.pass(0);
+    same([world.students.get("Ada")?.onTime?.text, d.status], ["two", Words.changed]);
+    world.faults = ["down"];
+    void d.session.handIn();
+    await world.pass(0);
+    d.session.stopTrying();
+    await world.pass(60_000);
+    same([world.students.get("Ada")?.onTime?.text, world.newest("Ada")], ["two", "three"]);
+  },
+
+  async "refusals give no receipt and leave the work"(world) {
+    for (const code of ["limit", "full", "pass", "gone"]) {
+      world.students.clear();
+      const d = await ada(world);
+      d.type("two");
+      world.faults = [code];
+      await d.session.handIn();
+      same([refusal(d), d.text, d.status.startsWith("Handed in")], [code, "two", false]);
+      d.session.end();
+    }
+    const other = new Device(world);
+    other.type("mine");
+    await other.session.handIn("Ada");
+    same([refusal(other), other.text, other.session.me], ["taken", "mine", undefined]);
+  },
+
+  async "a damaged submission asks for a new hand-in, and replaces no one's work"(world) {
+    const first = await ada(world), second = new Device(world), third = new Device(world);
+    await second.session.openLink(first.link);
+    first.type("two");
+    await first.session.handIn();
+    Object.assign(world.students.get("Ada")?.last ?? {}, { damaged: true, text: "" });
+    await Promise.all([first.reload(), second.reload(), third.session.openLink(first.link)]);
+    same([first, second, third].map((d) => [d.text, d.status]), ["two", "one", starter].map((text) => [text, Words.submissionLost]));
+  },
+
+  async "a draft that the server has lost is saved again"(world) {
+    const [, d] = await twoDevices(world);
+    Object.assign(world.students.get("Ada") ?? {}, { draft: undefined, lostDraft: d.session.hash });
+    await d.reload();
+    await world.pass(20_000);
+    same([d.text, world.newest("Ada")], ["newer", "newer"]);
+  },
+
+  async "a hand-in doesn't wait for a slow draft"(world) {
+    const d = await ada(world);
+    d.type("two");
+    world.faults = ["hangs"];
+    await world.pass(20_000);
+    void d.session.handIn();
+    await world.pass(1000);
+    handedIn(d, 2);
+  },
+
+  async "the size limit counts bytes"(world) {
+    const d = await ada(world);
+    d.type("é".repeat(textMax / 2 + 1));
+    await world.pass(20_000);
+    same(warning(d.session), Words.draftNotSaved);
+    await d.session.handIn();
+    same([refusal(d), world.requests], ["limit", ["join", "hand-in"]]);
+  },
+
+  async "a receipt for another text is not shown"(world) {
+    world.damage = (text) => text.slice(1);
+    same(refusal(await ada(world)), "damaged");
+  },
+
+  async "lateness goes by the server's clock"(world) {
+    const fast = new Device(world, 2 * due), slow = new Device(world, -2 * due);
+    await Promise.all([fast.session.refresh(), slow.session.refresh()]);
+    same(fast.session.pastDue, false);
+    await world.pass(due + 1);
+    same(slow.session.pastDue, true);
+  },
+
+  async "drafts are saved once in 20 s, and never from a room"(world) {
+    const d = await ada(world);
+    for (let i = 0; i < 60; i++) {
+      d.type(`draft ${i}`);
+      await world.pass(1000);
+    }
+    d.borrowed = true;
+    d.type("a room's");
+    await world.pass(60_000);
+    same([world.requests.slice(2), world.newest("Ada")], [["draft", "draft", "draft"], "draft 59"]);
+  },
+
+  async "a device's own draft is no conflict, even if its answer was lost"(world) {
+    const d = await ada(world);
+    d.type("two");
+    world.faults = ["lost"];
+    await d.session.saveDraft();
+    d.type("three");
+    await d.session.handIn();
+    handedIn(d, 2);
+  },
+
+  async "a link asks before it replaces other work"(world) {
+    const first = await ada(world), second = new Device(world);
+    second.type("other");
+    await second.session.openLink(first.link);
+    await world.pass(60_000);
+    same([second.text, second.session.conflict?.text, world.newest("Ada")], ["other", "one", "one"]);
+    await second.session.resolve("server");
+    await second.reload();
+    same([second.text, earlier(second), second.session.conflict], ["one", ["other"], undefined]);
+  },
+
+  async "the first device catches up when the student returns"(world) {
+    const [first] = await twoDevices(world);
+    await first.reload();
+    same([first.text, earlier(first), first.session.conflict], ["newer", ["one"], undefined]);
+  },
+
+  async "the first device asks if its work has changed too"(world) {
+    const [first] = await twoDevices(world);
+    first.type("edited");
+    await first.reload();
+    same([first.text, first.status], ["edited", Words.twoVersions]);
+  },
+
+  async "a stale device overwrites the newer draft only when asked to"(world) {
+    const [first] = await twoDevices(world);
+    first.type("stale");
+    await world.pass(60_000);
+    await first.session.handIn();
+    same([refusal(first), first.session.conflict?.text, world.newest("Ada")], ["stale", "newer", "newer"]);
+    await first.session.resolve("here");
+    await world.pass(0);
+    same([world.newest("Ada"), earlier(first)], ["stale", ["newer"]]);
+    await first.session.restore("newer");
+    same([first.text, earlier(first)[0]], ["newer", "stale"]);
+  },
+
+  async "a stale tab stays stale after a reload"(world) {
+    const first = await ada(world), second = new Device(world);
+    [second.storage, second.text] = [first.storage, first.text];
+    await second.reload();
+    second.type("newer");
+    await second.session.saveDraft();
+    first.type("stale");
+    await first.reload();
+    await world.pass(60_000);
+    same([first.session.conflict?.text, world.newest("Ada")], ["newer", "newer"]);
+  },
+
+  async "a version that can't be stored is downloaded"(world) {
+    const [first] = await twoDevices(world);
+    first.type("edited");
+    await first.reload();
+    first.storage.full = true;
+    await first.session.resolve("server");
+    same(first.rescued, ["edited"]);
+  },
+
+  async "a replaced link is reported until the new one is opened"(world) {
+    const d = await ada(world), link = { ...d.link, key: "new" }, record = world.students.get("Ada");
+    if (record) record.key = link.key;
+    d.type("two");
+    await world.pass(20_000);
+    await d.reload();
+    same(d.status, Words.keyRevoked);
+    await d.session.openLink(link);
+    await world.pass(20_000);
+    same([d.status, world.newest("Ada")], [Words.changed, "two"]);
+  },
+
+  async "another student's link changes nothing until the first signs out"(world) {
+    const shared = await ada(world), bob = new Device(world), { key } = shared.link;
+    bob.type("Bob's");
+    await bob.session.handIn("Bob");
+    await shared.session.restore("two");
+    same([await shared.session.openLink(bob.link), shared.session.me?.name, shared.text], ["Bob", "Ada", "two"]);
+    await shared.session.signOut("clear");
+    await shared.reload();
+    same([shared.storage.json.includes(key), shared.text, earlier(shared), shared.status], [false, starter, [], Words.notHandedIn]);
+    await shared.session.openLink(bob.link);
+    await world.pass(60_000);
+    same([shared.text, world.newest("Ada")], ["Bob's", "one"]);
+  },
+
+  async "a class's homework needs no name, and follows the student to another device"(world) {
+    const phone = inClass(world), laptop = inClass(world);
+    await phone.session.refresh();
+    phone.type("one");
+    await phone.session.handIn();
+    await laptop.session.refresh();
+    handedIn(laptop, 1);
+    same([laptop.text, world.requests.includes("join")], ["one", false]);
+  },
+
+  async "work survives until the class accepts the browser's key"(world) {
+    const d = inClass(world);
+    d.type("early");
+    for (const key of [undefined, "not admitted"]) {
+      d.classKey = key;
+      await d.reload();
+      same([d.status, d.text], [Words.joinFirst, "early"]);
+    }
+    d.classKey = "class key";
+    await d.reload();
+    await world.pass(20_000);
+    same([d.status, world.newest("Ada")], [Words.notHandedIn, "early"]);
+  },
+
+  async "a new class key takes the place of a replaced one"(world) {
+    const d = inClass(world);
+    await d.session.refresh();
+    d.type("one");
+    world.students.set("Ada", { name: "Ada", key: "new key" });
+    await d.session.handIn();
+    same([refusal(d), d.status], ["pass", Words.joinFirst]);
+    d.classKey = "new key";
+    await d.session.handIn();
+    handedIn(d, 1);
+  },
+
+  async "a first hand-in with the class key outlasts an outage, and overwrites no other device's work"(world) {
+    const phone = inClass(world), laptop = inClass(world);
+    await phone.session.refresh();
+    phone.type("one");
+    await phone.session.handIn();
+    world.faults = ["", "down", "down"];
+    await laptop.session.refresh();
+    laptop.type("two");
+    void laptop.session.handIn();
+    await world.pass(5000);
+    same([refusal(laptop), laptop.text, world.newest("Ada")], ["stale", "two", "one"]);
+  },
+
+  async "a page for other work is left alone"(world) {
+    const first = await ada(world), other = new Device(world, 0, "lab/y");
+    await other.session.openLink(first.link);
+    same([other.text, other.status], [starter, Words.elsewhere]);
+    other.type("y");
+    await world.pass(60_000);
+    same(world.newest("Ada"), "one");
+  },
+};
+
+const failures: Record<string, string> = {};
+for (const [name, run] of Object.entries(cases)) failures[name] = await run(new World()).then(() => "", (e: unknown) => (e instanceof Error ? e.message : JSON.stringify(e)));
+console.log(JSON.stringify(failures));

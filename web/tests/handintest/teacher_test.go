@@ -1,0 +1,15 @@
+package handintest
+
+import (
+	"strings"
+	"testing"
+
+	"quorumlab/web/tests/internal/testkit"
+)
+
+func TestTheTeachersKeysDeadlinesRosterAndColumn(t *testing.T) {
+	t.Setenv("TZ", "America/New_York")
+	if got := strings.TrimSpace(string(testkit.Node(t, "teacher.ts"))); got != "23 checks" {
+		t.Error(got)
+	}
+}

@@ -1,0 +1,15 @@
+package readingtest
+
+import (
+	"testing"
+
+	"quorumlab/web/tests/internal/testkit"
+)
+
+// The scripts assert, and a failed assertion fails the test.
+
+func TestAFigureIsPinnedOnlyWhereItFits(t *testing.T) { testkit.Node(t, "placement.mjs") }
+
+func TestAFigureHidesExactlyWhatItNames(t *testing.T) { testkit.Node(t, "trim.mjs") }
+
+func TestARateIncludesTheRequestsBeforeTheFirstTotal(t *testing.T) { testkit.Node(t, "rates.mjs") }
