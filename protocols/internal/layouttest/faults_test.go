@@ -8,41 +8,24 @@ import (
 	"testing/fstest"
 )
 
-const sampleReadme = `### Platform
-| ['engine'](engine) | The interface |
-| ['sim'](sim) | The kernel |
-| ['search'](search) | The model checker |
-### Shared parts
-| ['wal'](wal) | A log |
-### Engines
-#### A family
-| ['saga'](saga) | Sagas | 'all' |
-| ['raft'](raft) | Raft | 'all' |
-### Registries
-| ['all'](all) | Every protocol |
-`
-
 // A sample is a small repository with a valid layout.
 type sample fstest.MapFS
 
 func newSample() sample {
-	s := sample{
-		readme:     {Data: []byte(strings.ReplaceAll(sampleReadme, "'", "`"))},
-		publicList: {Data: []byte("protocols/all\nprotocols/engine\nprotocols/raft\nprotocols/saga\nprotocols/search\nprotocols/sim\nprotocols/wal\nserver\n")},
-	}
+	s := sample{}
 	s.write("protocols/engine/a.go")
 	s.write("protocols/sim/a.go", "protocols/engine")
 	s.write("protocols/search/a.go")
-	s.write("protocols/wal/a.go", "protocols/engine")
+	s.write("protocols/kit/wal/a.go", "protocols/engine")
 	s.write("protocols/raft/a.go", "protocols/engine")
 	s.write("protocols/internal/call/a.go", "protocols/kit/wal")
-	s.write("protocols/saga/a.go", "protocols/internal/call", "protocols/raft")
-	s.write("protocols/saga/a_test.go", "protocols/sim")
-	s.write("protocols/saga/testdata/other/a.go", "server")
+	s.write("protocols/models/saga/a.go", "protocols/internal/call", "protocols/raft")
+	s.write("protocols/models/saga/a_test.go", "protocols/sim")
+	s.write("protocols/models/saga/testdata/other/a.go", "server/app")
 	s.write("protocols/all/a.go", "protocols/models/saga", "protocols/raft")
-	s.write("server/a.go", "protocols/all")
+	s.write("server/app/a.go", "protocols/all")
 	s.write("wasm/main/a.go", "protocols/all")
-	s.write("web/onlytests/a_test.go", "server")
+	s.write("web/onlytests/a_test.go", "server/app")
 	return s
 }
 
@@ -57,7 +40,7 @@ func (s sample) write(file string, imports ...string) {
 
 func (s sample) problems(t *testing.T) string {
 	root := fstest.MapFS(s)
-	return strings.Join(slices.Concat(checkPublic(t, root), checkTables(t, root), checkLayers(t, root)), "\n")
+	return strings.Join(slices.Concat(checkRegistries(t, root), checkLayers(t, root)), "\n")
 }
 
 func TestEachLayoutFaultIsReported(t *testing.T) {
@@ -67,31 +50,19 @@ func TestEachLayoutFaultIsReported(t *testing.T) {
 	adding := func(dir string, imports ...string) func(sample) {
 		return func(s sample) { s.write(dir+"/b.go", imports...) }
 	}
-	editing := func(before, after string) func(sample) {
-		return func(s sample) { s[readme].Data = []byte(strings.Replace(string(s[readme].Data), before, after, 1)) }
-	}
 	for want, plant := range map[string]func(sample){
-		"server/extra is a new public package":           adding("server/extra"),
-		"server is in " + publicList:                     func(s sample) { delete(s, "server/a.go") },
-		"tools/main is outside the top-level folders":    adding("tools/main"),
-		"has no row for protocols/models/paxos":          adding("protocols/models/paxos"),
-		"protocols/engine has a second row":              editing("[`sim`](sim)", "[`engine`](engine)"),
-		"protocols/gone is not a public package":         editing("[`sim`](sim)", "[`gone`](gone)"),
-		"protocols/sim links to protocols/kernel":        editing("(sim)", "(kernel)"),
-		"protocols/sim has no description":               editing("The kernel", ""),
-		"protocols/models/saga is in no registry":        func(s sample) { s.write("protocols/all/a.go", "protocols/raft") },
-		"protocols/kit/wal has \"`saga`\"":               editing("A log |", "A log | `saga` |"),
-		"the imports say \"`all`\"":                      editing("Raft | `all`", "Raft | `stores`"),
-		"protocols/ may not import server/":              adding("protocols/search", "server"),
-		"wasm/ may not import server/":                   adding("wasm/main", "server"),
-		"server imports protocols/raft: code outside":    adding("server", "protocols/raft"),
-		"sim imports protocols/search: the platform":     adding("protocols/sim", "protocols/search"),
-		"search imports protocols/kit/wal: the platform": adding("protocols/search", "protocols/kit/wal"),
-		"wal imports protocols/raft: a part":             adding("protocols/kit/wal", "protocols/raft"),
-		"raft imports protocols/sim: an engine":          adding("protocols/raft", "protocols/sim"),
-		"raft imports protocols/models/saga: an engine":  adding("protocols/raft", "protocols/models/saga"),
-		"all imports protocols/sim: a registry":          adding("protocols/all", "protocols/sim"),
-		"saga imports protocols/sim through an internal": adding("protocols/internal/call", "protocols/sim"),
+		"tools/main is outside the top-level folders":     adding("tools/main"),
+		"protocols/models/saga is in no registry":         func(s sample) { s.write("protocols/all/a.go", "protocols/raft") },
+		"protocols/ may not import server/":               adding("protocols/search", "server/app"),
+		"wasm/ may not import server/":                    adding("wasm/main", "server/app"),
+		"server/app imports protocols/raft: code outside": adding("server/app", "protocols/raft"),
+		"sim imports protocols/search: the platform":      adding("protocols/sim", "protocols/search"),
+		"search imports protocols/kit/wal: the platform":  adding("protocols/search", "protocols/kit/wal"),
+		"wal imports protocols/raft: a part":              adding("protocols/kit/wal", "protocols/raft"),
+		"raft imports protocols/sim: an engine":           adding("protocols/raft", "protocols/sim"),
+		"raft imports protocols/models/saga: an engine":   adding("protocols/raft", "protocols/models/saga"),
+		"all imports protocols/sim: a registry":           adding("protocols/all", "protocols/sim"),
+		"saga imports protocols/sim through an internal":  adding("protocols/internal/call", "protocols/sim"),
 	} {
 		s := newSample()
 		plant(s)

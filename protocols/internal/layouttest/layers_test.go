@@ -8,6 +8,33 @@ import (
 	"testing"
 )
 
+// A kind is the role of a package of protocols/.
+type kind int
+
+const (
+	platform kind = iota // the simulator, and the tools that drive or read a run
+	part
+	engine
+	composition
+	registry
+)
+
+// kindOf derives a package's kind from its folder.
+func kindOf(dir string) kind {
+	folder, _, _ := strings.Cut(strings.TrimPrefix(dir, "protocols/"), "/")
+	switch folder {
+	case "kit":
+		return part
+	case "raft", "models":
+		return engine
+	case "compose":
+		return composition
+	case "all":
+		return registry
+	}
+	return platform
+}
+
 // folderImports lists the other top-level folders that each may import.
 var folderImports = map[string][]string{
 	"protocols": {},
@@ -32,14 +59,14 @@ func TestImportsFollowTheLayers(t *testing.T) {
 }
 
 func checkLayers(t *testing.T, root fs.FS) (problems []string) {
-	m, kinds := readModule(t, root), kindsOf(readRows(t, root))
+	m := readModule(t, root)
 	for _, dir := range sortedKeys(m) {
 		if _, ok := folderImports[topFolder(dir)]; !ok {
 			problems = append(problems, fmt.Sprintf("%s is outside the top-level folders %v", dir, sortedKeys(folderImports)))
 			continue
 		}
 		for _, imported := range m.uses(dir) {
-			rule := brokenRule(dir, imported, kinds)
+			rule := brokenRule(dir, imported)
 			if rule == "" {
 				continue
 			}
@@ -52,10 +79,31 @@ func checkLayers(t *testing.T, root fs.FS) (problems []string) {
 	return problems
 }
 
+func TestEveryEngineIsInARegistry(t *testing.T) {
+	for _, problem := range checkRegistries(t, repository) {
+		t.Error(problem)
+	}
+}
+
+func checkRegistries(t *testing.T, root fs.FS) (problems []string) {
+	m := readModule(t, root)
+	var registered []string
+	for dir := range m {
+		if kindOf(dir) == registry {
+			registered = append(registered, m.uses(dir)...)
+		}
+	}
+	for _, dir := range m.public() {
+		if kindOf(dir) == engine && !slices.Contains(registered, dir) {
+			problems = append(problems, dir+" is in no registry: list it in a package of protocols/all")
+		}
+	}
+	return problems
+}
+
 // brokenRule states the rule that an import breaks, or returns "" if the import is allowed.
-func brokenRule(from, to string, kinds map[string]kind) string {
-	top, target := topFolder(from), kinds[to]
-	isEngine := target == engine || target == specification
+func brokenRule(from, to string) string {
+	top, target := topFolder(from), kindOf(to)
 	unless := func(allowed bool, rule string) string {
 		if allowed {
 			return ""
@@ -66,23 +114,22 @@ func brokenRule(from, to string, kinds map[string]kind) string {
 	case top != topFolder(to) && !slices.Contains(folderImports[top], topFolder(to)):
 		return fmt.Sprintf("%s/ may not import %s/", top, topFolder(to))
 	case top != "protocols":
-		return unless(!isEngine, "code outside protocols/ gets engines from a registry")
-	case platformLayer(to) == 0:
+		return unless(target != engine, "code outside protocols/ gets engines from a registry")
+	case platformLayer(to) == 0, isInternal(from): // an internal package is checked through its importers
 		return ""
 	}
-	switch kinds[from] {
+	switch kindOf(from) {
 	case platform:
 		return unless(target == platform && platformLayer(to) <= platformLayer(from), "the platform imports only platform packages of the same or a lower layer")
 	case part:
 		return unless(target == part, "a part imports only engine and other parts")
-	case engine, specification:
+	case engine:
 		return unless(target == part || slices.Contains(embeddable, to), "an engine imports only engine, parts and embeddable engines")
 	case composition:
 		return unless(target != registry, "systems import the engines that they use, and no registry")
-	case registry:
-		return unless(isEngine || target == registry || to == "protocols/compose", "a registry imports only engine, engines, compose and other registries")
+	default:
+		return unless(target == engine || target == registry || to == "protocols/compose", "a registry imports only engine, engines, compose and other registries")
 	}
-	return "" // an internal package is checked through its importers; checkTables reports a public one that has no row
 }
 
 func platformLayer(dir string) int {

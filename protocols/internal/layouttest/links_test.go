@@ -13,8 +13,8 @@ import (
 
 // manualPages match the Markdown files of the manual. Lessons are tested in their own package.
 var manualPages = []string{
-	"README.md", "*/*.md", "protocols/docs/*.md", "protocols/*/README.md", "protocols/*/*/README.md",
-	"server/cmd/*/README.md", "server/cmd/assets/npm/README.md",
+	"README.md", "web/docs/*.md", "web/docs/*/*.md", "protocols/docs/*.md", "protocols/*/README.md", "protocols/*/*/README.md",
+	"server/cmd/assets/npm/README.md",
 }
 
 var (
@@ -31,10 +31,10 @@ func TestEveryLinkInTheManualResolves(t *testing.T) {
 
 func TestBrokenLinksAreReported(t *testing.T) {
 	got := checkLinks(t, fstest.MapFS{
-		"README.md":           {Data: []byte("[a](protocols/docs/a.md#one-two) [b](https://example.com)\n[`c`](gone.go) `[code](example.md)` [d](protocols/docs/a.md#three)")},
-		"protocols/docs/a.md": {Data: []byte("## One, two\n[up](../../../web/docs/contributors/protocols.md) [here](#one-two)")},
+		"README.md":     {Data: []byte("[a](web/docs/a.md#one-two) [b](https://example.com)\n[`c`](gone.go) `[code](example.md)` [d](web/docs/a.md#three)")},
+		"web/docs/a.md": {Data: []byte("## One, two\n[up](../../README.md) [here](#one-two)")},
 	})
-	want := []string{"README.md:2: broken link to gone.go", "README.md:2: broken link to protocols/docs/a.md#three"}
+	want := []string{"README.md:2: broken link to gone.go", "README.md:2: broken link to web/docs/a.md#three"}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}

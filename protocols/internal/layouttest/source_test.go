@@ -1,6 +1,5 @@
-// Package layouttest checks the repository's package layout: which packages are public, their exported API, what each may
-// import, the package tables in web/docs/contributors/protocols.md, and the manual's links. It parses the source files itself, so Go's test
-// cache sees every input.
+// Package layouttest checks what each package may import, which follows from its folder, and the manual's links. It parses the
+// source files itself, so Go's test cache sees every input.
 package layouttest
 
 import (

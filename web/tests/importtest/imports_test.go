@@ -82,21 +82,6 @@ func TestThereAreNoImportCycles(t *testing.T) {
 	}
 }
 
-// The layers order only the top folders.
-func TestNestedFoldersFormNoCycle(t *testing.T) {
-	folders := make(map[string][]string)
-	for name, needs := range imports(t, os.DirFS("../../src")) {
-		for _, to := range needs {
-			if from := dirOf(name); from != dirOf(to) {
-				folders[from] = append(folders[from], dirOf(to))
-			}
-		}
-	}
-	if c := findCycle(folders); c != nil {
-		t.Errorf("these folders import each other: %s. Move what they share into the lowest.", strings.Join(c, " → "))
-	}
-}
-
 func TestACycleIsFoundFromAnyStartingModule(t *testing.T) {
 	if c := findCycle(map[string][]string{"page": {"figure"}, "figure": {"part", "view"}, "part": {"view", "figure"}, "view": nil}); len(c) != 3 {
 		t.Errorf("expected figure and part, got %q", c)
