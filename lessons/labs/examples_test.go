@@ -16,7 +16,7 @@ func TestNoExampleEarnsPoints(t *testing.T) {
 	for _, path := range glob(t, folder, "examples", "*.py") {
 		examples[path] = read(t, path)
 	}
-	for _, doc := range []string{"README.md", "../../web/docs/users/writing-labs.md"} {
+	for _, doc := range []string{"../../web/docs/users/python.md", "../../web/docs/users/writing-labs.md"} {
 		for _, block := range pythonBlock.FindAllStringSubmatch(read(t, folder, doc), -1) {
 			examples[doc+": "+block[1][:min(len(block[1]), 20)]] = block[1]
 		}

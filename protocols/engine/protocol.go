@@ -203,7 +203,7 @@ type Assumptions struct {
 	// learns of that from Closed, which must be among the Messages; what it sends until then is lost.
 	//
 	// A connection is reset when a process exits, and refused while the process is down. After a silent crash nothing answers, so it times
-	// out, or is reset when either node uses it after the restart. docs/scenarios.md has the timeouts.
+	// out, or is reset when either node uses it after the restart. web/docs/users/scenarios.md has the timeouts.
 	//
 	// Without FIFO each request has a connection of its own, as in a pool: messages overtake each other, and Closed, which stands for all
 	// of them, may overtake a response.

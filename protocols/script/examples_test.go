@@ -98,7 +98,7 @@ func TestExamplesRunAndPrintBack(t *testing.T) {
 }
 
 func TestTheProgramInTheReferenceIsCorrect(t *testing.T) {
-	_, text, _ := strings.Cut(read(t, "README.md"), "```python\n")
+	_, text, _ := strings.Cut(read(t, "../../web/docs/users/python.md"), "```python\n")
 	text, _, _ = strings.Cut(text, "```")
 	if r := explore(t, passes(t, text).Script.Cluster.Protocol, search.Options{}).Result(); !r.Exhausted || r.Distinct < 100 {
 		t.Errorf("%+v", r)

@@ -10,18 +10,19 @@ import (
 	"quorumlab/protocols"
 	"quorumlab/server/internal/content/labs"
 	"quorumlab/server/internal/pages"
+	"quorumlab/web/docs"
 )
 
-const languageReference = "script/README.md"
+const languageReference = "users/python.md"
 
 // systemReference is the page about the declarations of a system. It stands where an engine's reference page would.
 const systemReference = "/protocols/system"
 
-// labDocs maps each document of [protocols.ScriptDocs] that has a page to its URL path.
+// labDocs maps each document of [docs.Files] that has a page to its URL path.
 var labDocs = map[string]string{
-	languageReference:   "/labs/reference",
-	"docs/scenarios.md": "/labs/reference/scenarios",
-	"compose/README.md": systemReference,
+	languageReference:    "/labs/reference",
+	"users/scenarios.md": "/labs/reference/scenarios",
+	"users/systems.md":   systemReference,
 }
 
 // markdownLink matches a link, and also code, so that brackets in code are left alone.
@@ -43,8 +44,8 @@ func siteLinks(file, text string) string {
 	})
 }
 
-func scriptDoc(name string) string {
-	text, err := fs.ReadFile(protocols.ScriptDocs(), name)
+func embeddedText(files fs.FS, name string) string {
+	text, err := fs.ReadFile(files, name)
 	if err != nil {
 		panic(err) // the files are embedded
 	}
@@ -53,22 +54,22 @@ func scriptDoc(name string) string {
 
 // renderedLabDocs returns the documents by URL path.
 var renderedLabDocs = sync.OnceValue(func() map[string]pages.LabDocument {
-	docs := map[string]pages.LabDocument{}
+	rendered := map[string]pages.LabDocument{}
 	for file, page := range labDocs {
-		heading, body, _ := strings.Cut(scriptDoc(file), "\n")
-		docs[page] = pages.LabDocument{Heading: strings.TrimPrefix(heading, "# "), HTML: labs.Markdown(siteLinks(file, body))}
+		heading, body, _ := strings.Cut(embeddedText(docs.Files, file), "\n")
+		rendered[page] = pages.LabDocument{Heading: strings.TrimPrefix(heading, "# "), HTML: labs.Markdown(siteLinks(file, body))}
 	}
-	return docs
+	return rendered
 })
 
 // labExamples returns the programs that the free editor offers. The first is the one at the top of the language reference.
 var labExamples = sync.OnceValue(func() []pages.LabExample {
-	_, first, _ := strings.Cut(scriptDoc(languageReference), "```python\n")
+	_, first, _ := strings.Cut(embeddedText(docs.Files, languageReference), "```python\n")
 	first, _, _ = strings.Cut(first, "```")
 	examples := []pages.LabExample{{File: "registry.py", Text: first}}
-	files, _ := fs.Glob(protocols.ScriptDocs(), "script/examples/*.py") // the pattern is valid
+	files, _ := fs.Glob(protocols.ScriptExamples, "script/examples/*.py") // the pattern is valid
 	for _, file := range files {
-		examples = append(examples, pages.LabExample{File: pathpkg.Base(file), Text: scriptDoc(file)})
+		examples = append(examples, pages.LabExample{File: pathpkg.Base(file), Text: embeddedText(protocols.ScriptExamples, file)})
 	}
 	return examples
 })

@@ -133,7 +133,7 @@ func TestTheLanguageReferenceHasNoRelativeLinks(t *testing.T) {
 		}
 	}
 	const code = "`f[0](x)`\n```\ng[1](y)\n```\n[c](https://a.example/x.md) [d](#top) "
-	got := siteLinks(languageReference, code+"[a](../docs/scenarios.md#faults) [`b`](script.go)")
+	got := siteLinks(languageReference, code+"[a](scenarios.md#faults) [`b`](script.go)")
 	if want := code + "[a](/labs/reference/scenarios#faults) `b`"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}

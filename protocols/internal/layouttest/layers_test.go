@@ -111,6 +111,8 @@ func brokenRule(from, to string) string {
 		return rule
 	}
 	switch {
+	case top == "server" && to == "web/docs": // the manual, which imports nothing
+		return ""
 	case top != topFolder(to) && !slices.Contains(folderImports[top], topFolder(to)):
 		return fmt.Sprintf("%s/ may not import %s/", top, topFolder(to))
 	case top != "protocols":

@@ -13,7 +13,7 @@ import (
 
 // manualPages match the Markdown files of the manual. Lessons are tested in their own package.
 var manualPages = []string{
-	"README.md", "web/docs/*.md", "web/docs/*/*.md", "protocols/docs/*.md", "protocols/*/README.md", "protocols/*/*/README.md",
+	"README.md", "web/docs/*.md", "web/docs/*/*.md", "protocols/*/*/README.md",
 	"server/cmd/assets/npm/README.md",
 }
 

@@ -45,7 +45,7 @@ func TestTheGuidesExampleRunsInAnotherModule(t *testing.T) {
 		}
 		return string(text)
 	}
-	guide := read("protocols/docs/scenarios.md")
+	guide := read("web/docs/users/scenarios.md")
 	blocks := regexp.MustCompile("(?s)```go\n(package simtests.*?)```.*?```\n(.*?)```").FindStringSubmatch(guide)
 	if blocks == nil {
 		t.Fatal("scenarios.md has no Go example that is followed by its output")

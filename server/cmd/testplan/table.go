@@ -31,8 +31,9 @@ func rules() []rule {
 		// Pages whose examples are tested, and what only the core tests read
 		{paths: []string{"web/docs/users/hosting.md", "server/servertest/hostingtest"}, suites: []string{"hosting", "backup"}},
 		{paths: []string{"web/docs/users/simtest.md"}, suites: []string{"simtest"}},
+		{paths: []string{"web/docs/users/python.md", "web/docs/users/writing-labs.md"}, suites: []string{"programs", "browser-labs"}},
 		{paths: []string{"web/docs/users/embedding.md"}, suites: []string{"browser-embedding"}},
-		{paths: []string{"README.md", "web/docs", "protocols/docs", "protocols/internal/layouttest", "server/cmd/bench", "server/cmd/cluster", "server/internal/program/completion", "server/cmd/testplan", "web/tests/shots"}},
+		{paths: []string{"README.md", "web/docs", "protocols/internal/layouttest", "server/cmd/bench", "server/cmd/cluster", "server/internal/program/completion", "server/cmd/testplan", "web/tests/shots"}},
 
 		// Tests that are not in _test.go files. A change in a test package's folder selects that package's tests.
 		{paths: []string{"web/tests/*test", "server/servertest/clonetest"}},
@@ -46,7 +47,7 @@ func rules() []rule {
 		{paths: []string{"protocols/maelstrom"}},
 
 		// Python programs and labs
-		{paths: []string{"protocols/script", "protocols/script_docs.go", "lessons/labs", "wasm/cmd/script*", "wasm/internal/grading"}, suites: []string{"programs", "browser-labs"}},
+		{paths: []string{"protocols/script", "protocols/script_examples.go", "lessons/labs", "wasm/cmd/script*", "wasm/internal/grading"}, suites: []string{"programs", "browser-labs"}},
 		{paths: []string{"web/src/pages/grading/exercise.ts"}, suites: []string{"browser-labs", "browser-systems"}},
 		{paths: []string{"server/internal/content/labs", "server/internal/pages/labs*", "web/src/pages/grading", "web/src/pages/lab", "web/src/entry/lab*", "web/styles/labs.css", "web/styles/lab-*"}, suites: []string{"browser-labs"}},
 

@@ -30,6 +30,7 @@ var watched = []struct {
 }{
 	{"web/src", frontEnd},
 	{"web/styles", frontEnd},
+	{"web/docs", serverCode},
 	{"protocols", engines | serverCode},
 	{"wasm", engines | serverCode},
 	{"go.mod", engines | serverCode},
