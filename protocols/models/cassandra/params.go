@@ -2,7 +2,8 @@ package cassandra
 
 import "quorumlab/protocols/engine"
 
-// Params are the settings of a cluster line. The defaults are those of Cassandra 4.1, unless the help says otherwise.
+// Params are the settings of a cluster line. The replication factor, the consistency levels, the number of tokens and the
+// memtable's size have defaults that were chosen for teaching. Cassandra's other settings have the defaults of release 4.1.
 type Params struct {
 	ReplicationFactor int `help:"number of replicas of each row, per datacenter (region); if it is raised during a run, the new replicas are empty until a repair" min:"1" max:"9"`
 	NumTokens         int `help:"tokens (vnodes) per node, assigned at its first start; cassandra.yaml has 16, but 1 is easier to see" min:"1" max:"64"`
