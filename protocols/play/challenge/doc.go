@@ -5,23 +5,11 @@
 //
 // A challenge is a starting scenario, of which only the main branch is used, and a list of rules, one per line:
 //
-//	goal EXPECTATION              the goal, in the syntax of an expect line; multiple goals must all be true at the same time,
-//	                              and the most important one comes first
-//	when PARAM=VALUE…             override parameters of the starting scenario, or inject bugs
-//	budget VERB=N…                how many times each action or named command may be used; anything not listed is forbidden,
-//	                              including heal after cut and release after hold
-//	with COMMAND FIELD=VALUE…     allow the command only with these values
-//	with set PARAM=A..B…          allow setting only these parameters, within the range or to the single value A; the page
-//	                              shows a slider for each range
-//	with cluster ROLE=A..B…       let the player choose the number of nodes of a role; the page shows a slider for each
-//	actions N                     the total number of actions; default: the sum of the budgets
-//	lock NODE…                    no action may target these nodes, or cut, slow or hold their links
-//	from T[#k]                    when the player takes over; only the scenario's actions before that point run;
-//	                              default: the end of the scenario
-//	within T                      the time limit from that point; default: 10s
-//	judge                         check the goals once, at the time limit; without it they count as soon as they are all
-//	                              true, except for limits (see Verdicts)
-//	seeds N                       the attempt must also pass with each of N seeds that the player has not seen
+//	goal leader n3 term=2
+//	budget crash=1 hold=2 drop=2
+//	lock n3
+//
+// web/docs/users/writing-lessons.md lists all the rules. Only the scenario's actions before the rule from are run.
 //
 // # Budgets and locks
 //
