@@ -1,6 +1,6 @@
 // Package exercise grades system designs. An exercise fixes the visitors, the load, the audit, the prices and the minimum work, and the
-// learner declares parts and services. A grade is a series of runs whose faults are derived from the design. README.md describes
-// the method.
+// learner declares parts and services. A grade is a series of runs whose faults are derived from the design. The method is in
+// web/docs/users/writing-exercises.md.
 //
 //	submission, err := exercise.Find("checkout").Submit(text, exercise.DefaultSeed)
 //	for i := range submission.Runs() {

@@ -94,6 +94,19 @@ type findings struct {
 	lucky          bool
 }
 
+// TestRounds plays each engine's rounds, and requires that:
+//
+//   - each question has two to four offers, and the protocol's own choice is among the safe ones;
+//   - safe choices never violate an invariant;
+//   - each Unsafe option causes a violation in some round, for which a new option may need a new variant;
+//   - a round that ends without a violation still has none after its faults are repaired.
+//
+// To make an engine playable, follow models/saga/roleplay.go, and add an oracle for its verdicts to oracle_test.go. It needs three rounds,
+// the last with several variants. Every seat must get a question in each round, and be able to cause a violation in one; for the first
+// seat, that is the second round. Some unsafe choice must also turn out harmless.
+//
+// A new question shifts the later ones in its round. Tests that answer them in order may need another answer: see tables_test.go in
+// wasm/bridge, server/rooms and web/tests/browsertest, and roleplay_solo_test.go in the last.
 func TestRounds(t *testing.T) {
 	for _, p := range playable() {
 		t.Run(p.Name, func(t *testing.T) {

@@ -1,5 +1,25 @@
 // Command interleave runs random interleavings of transactions on a scratch PostgreSQL 15 server, and records every response. It shares
 // no code with the transactions engine. Package protocols/models/transactions/internal/recorded describes the format, and replays it.
+//
+// # Method
+//
+// Two fifths of the runs are serializable. A fifth each use read committed, repeatable read and mixed levels. The comparison includes
+// row order and whole error messages. It omits a deadlock's DETAIL, an xmax that is a MultiXact ID, and transaction IDs after a crash.
+//
+// The model's rules were fitted to tuning.txt.gz and the batches from the seeds 5000000 and 5100000, among others, so don't measure its
+// agreement on those.
+//
+//   - Blocking. The recorder sends the next statement only when each busy backend has reported that its deadlock check found no cycle,
+//     and pg_locks shows that it still waits for that lock.
+//   - Timeouts. A 5 ms lock_timeout expires before the next statement. A 600 ms one may stay pending while other sessions go on, and
+//     expires when the recorder sleeps. If it expires at any other time, the run is recorded again.
+//   - Races. Backends that are released together race in PostgreSQL, so the replay accepts any order of their wake-ups and timers.
+//   - Overlap. The model runs released statements one at a time, and PostgreSQL can overlap them, or overlap one with the end of the
+//     commit that released it. The recorder therefore makes a server's backends take turns on one CPU; -overlap turns that off. The
+//     basic and outbox batches were recorded with overlap. With it, expect up to about one run in 1,500 to differ.
+//   - Query plans. SSI's false positives depend on the plan. The recorder's planner settings make = or IN on the whole key use the index,
+//     and any other statement scan the table, as the model does. For the same reason, it adds + 0 to a key column in a range, in a
+//     condition on part of the key, and in an ORDER BY without a condition on the key.
 package main
 
 import (

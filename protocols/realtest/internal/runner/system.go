@@ -1,5 +1,17 @@
 // Package runner executes a [conformance.Plan] on real servers, and measures the values that the plan compares. A [Driver] supplies what
 // is specific to one program.
+//
+// Each cluster has its own Linux namespaces and a private tmpfs. A switch in the runner applies partitions, latency and loss to TCP and
+// UDP packets. crash is SIGKILL, silent=true also unplugs the node, and pause is SIGSTOP. Clients use the program's usual Go library.
+//
+// Real timers are random, so a scenario is tried up to three times. A run in which the runner overslept by more than 250 ms is repeated
+// too; a record's lag is the worst that remained.
+//
+// A real election can't be steered. If another server wins, the two swap names, provided that no fault has treated them differently yet.
+//
+// A record's scale multiplies all waits, latencies and timeouts. The clock stops while a server restarts, and each branch runs from the
+// start. The wait before the first action lasts at most 2 s. The last wait ends 30 s after 1.5 times the time of the last change on
+// either side, which the record marks as shortened.
 package runner
 
 import (

@@ -43,6 +43,10 @@ const (
 
 // A Search tries changes to a run's settings, one after another, until the same faults get a better verdict, and still do when they come
 // at other moments and with other seeds.
+//
+// A fix must keep every fault, so that a smaller cluster can't escape a partition. It must be a setting of the real system, and not of
+// the simulator, apart from a declared order=fifo, and must still hold after another Settle. A setting's other choices are tried only
+// after harm, and not if they could help only by changing the timing, as after an outage.
 type Search struct {
 	Found *Fix
 

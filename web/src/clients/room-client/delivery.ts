@@ -1,5 +1,18 @@
 // Everything that a participant sends either reaches the server, across lost connections and reloads, or is reported as not sent.
-// web/docs/contributors/web.md lists which is which.
+// What can't be sent is reported in one notice, which stays until it is dismissed. A control that shows its own errors passes them
+// through `unreported`.
+//
+// Without a connection:
+//
+// - Actions, playback, polls and permissions are stored, and sent on reconnecting. They are dropped and reported after 10 s, or if
+//   the room has moved to another run, branch or position, or its permissions have changed.
+// - A choice in Play a node names its question, so it is sent however late. It is reported if the protocol has decided by then.
+// - Answers and challenge attempts are stored, and shown as not sent until the server confirms or refuses the latest version.
+// - The class plan is stored, and compared with the room's copy on reconnecting. The later change wins.
+// - Raising a hand, changing the join code, requesting a transfer code and opening an attempt are refused.
+//
+// Of two simultaneous changes to a run's settings or text, the first wins, and the other's author gets a notice. The canvas merges
+// two edits if one of them only moves boxes or notes.
 
 import * as Say from "../../base/words/room";
 import { Words } from "../../base/words/room";

@@ -1,4 +1,14 @@
 // Grades the submissions of one assignment, each distinct text once. A failure of the grader or the network never becomes a grade.
+//
+// Each text is graded in a new worker in the teacher's browser, with the assignment's secret. `quorumlab grade` gives the same grades,
+// which web/tests/browsertest/grading_test.go checks.
+//
+// - If the material, the text or a module can't be loaded, the submission is not graded, and is retried. Its points are blank, never 0.
+// - An endless loop or a huge value fails only that check. A slow program stops at a limit on work that is the same on every machine.
+// - If a worker crashes or hangs, the text is graded again with nothing else running. After a second failure it keeps the points of
+//   the finished checks, with a note, until the next visit.
+// - Grades are cached by assignment, text, spec, secret and build, so a change to any of them grades the work again.
+// - A regrade never changes a released grade by itself. The teacher reviews the differences, and chooses which to release.
 
 import { sha256 as fingerprint } from "./sha256";
 import { poolSize } from "../../model/engine/pool-size";

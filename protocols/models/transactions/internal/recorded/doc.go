@@ -1,5 +1,6 @@
 // Package recorded has only tests. They replay random interleavings that were recorded on PostgreSQL, and check that package db gives the
-// same responses. They need no server. web/docs/contributors/real-programs.md has the method and the results.
+// same responses. They need no server. web/docs/contributors/real-programs.md has the results, and command
+// protocols/realtest/interleave the method.
 //
 // The recordings also test package anomaly: it must flag every random run without a crash that no serial order explains, and must never
 // say that PostgreSQL violated an isolation level.

@@ -1,7 +1,15 @@
 // A student's state in an assignment: who they are, what they handed in, and how the page's work relates to the server's newest text.
 //
 // Each write names the text that it replaces, and the server refuses it as stale if another device has written since. Requests take
-// turns, so each builds on the last. Nothing here touches the DOM.
+// turns, so each builds on the last. Nothing here touches the DOM, and web/tests/handintest tests it without a browser.
+// A page describes its work as a `Work`, and calls `offerHandIn`.
+//
+// - A receipt appears only after the server's response, and only if its SHA-256 matches the text that was sent.
+// - After a timeout or a rate limit, the page says that the work is not handed in yet. It retries the same text until it is closed.
+//   Any other refusal leaves the work unchanged.
+// - The browser stores a student's key before it joins, so that request can be repeated too.
+// - If a write is stale and there are unsaved changes, the student chooses a version, and the last five replaced ones are kept.
+// - A room's shared text is never saved as a student's draft.
 
 import type { Refusal } from "../../../clients/room-client/model";
 import * as Say from "../../../base/words/hand-in";
