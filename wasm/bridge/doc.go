@@ -34,4 +34,17 @@
 // those of the form "HOST: name = value" are fields. A loss or refusal is an event of the kind lost. A timer is either "retransmit",
 // caused by the original send, or "wake cause=unknown". The action "end" is the test ending the run. Events may follow the one that
 // "ended" names, and a message that lands after the end never arrives.
+//
+// # Implementing a request
+//
+//   - Seek clamps k between the nodes' starts and the last computed event, so use w.Count() afterwards.
+//   - Times are in microseconds. Read one with numberOf; s.rec.CountTo converts it to an event number, as in Count.
+//   - s.rec.Trace().Event(k) is event k, from 1. Its Node is an index into w.Global().IDs, which includes clients, or
+//     -1.
+//   - The trace's EffectsOf ranges over what an event did. A message is an effect of kind Send or SendUnsynced,
+//     whatever its Fate. That includes the engine.Closed that the simulator sends for a crashed node.
+//   - Format text and errors with package say. fmt and encoding/json would make every module larger.
+//   - One worker serves the whole page, so a request that simulates stops after s.budget events and responds with more.
+//     Reading the trace needs no budget.
+//   - If the request changes the run or needs an engine, list it in traitsOf, so that rooms and recordings refuse it.
 package bridge

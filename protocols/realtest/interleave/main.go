@@ -20,6 +20,31 @@
 //   - Query plans. SSI's false positives depend on the plan. The recorder's planner settings make = or IN on the whole key use the index,
 //     and any other statement scan the table, as the model does. For the same reason, it adds + 0 to a key column in a range, in a
 //     condition on part of the key, and in an ORDER BY without a condition on the key.
+//
+// # Workloads
+//
+//	basic          one table of six keys, with IN, conditions, aggregates and FOR UPDATE
+//	outbox         basic, with LIMIT, SKIP LOCKED, ON CONFLICT and RETURNING
+//	tables         created tables with various keys, INSERT … SELECT, GROUP BY, NULLs and constraints
+//	key-updates    tables, with primary key updates and row locks
+//	xmin-xmax      tables, with xmin, xmax and txid_current()
+//	row-locks      basic, with all four lock modes, NOWAIT and SKIP LOCKED
+//	savepoints     basic, with lock modes and nested savepoints
+//	lock-timeout   basic, with lock modes and timeouts below and above deadlock_timeout
+//	prepared       basic, with lock modes, PREPARE TRANSACTION and crashes
+//	mixed          tables and the previous four together, with xmin in the runs that can't crash
+//
+// # Known differences
+//
+//   - Seed 6400859: a doomed transaction goes on after ROLLBACK TO, and reads a deleted key. In PostgreSQL an earlier
+//     scan has marked the index entry as dead, so the read succeeds. The model visits the dead version, and fails with
+//     40001.
+//   - Seed 6600728: a recovered prepared transaction commits, which makes a read-only transaction's snapshot safe. The
+//     model has no safe snapshots, and fails a later read with 40001.
+//   - Seed 6601344: a serializable FOR UPDATE wakes second, and waits for the row's next version before it can fail
+//     with 40001. In the model it fails at once, as if it had woken first.
+//   - Seed 6601821: three waiters queue for one row's tuple lock, which puts one more of them in a deadlock. In the
+//     model, exclusive waiters wait directly for the row's locker, so there are two victims, not three.
 package main
 
 import (

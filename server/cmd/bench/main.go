@@ -1,8 +1,17 @@
 // Command bench runs the benchmarks and prints each result beside its goal. It exits with 1 if a ratio or a count has
 // regressed from its recorded baseline, if a required goal is missed, or if a result could not be measured.
-// README.md has the rules.
+// web/docs/contributors/benchmarks.md has the rules and the results.
 //
 // Run it from the root of the repository, after `make build`.
+//
+// Most results are ratios to the calibration program:
+//
+//   - A module's result is the CPU time of the Chromium tab that runs it, with the site's requests and collector
+//     settings. Every 150 ms it takes turns with the calibration program, which is built without the direct-branch
+//     pass. One run of that takes about 30 ms.
+//   - Other results are taken between two longer, native runs of the calibration program, of about 2.2 s each.
+//
+// The speedup from a second worker needs two idle cores, so it has no baseline.
 package main
 
 import (
