@@ -1,4 +1,4 @@
-// Package script runs protocols that are written in a subset of Python. README.md is the language reference.
+// Package script runs protocols that are written in a subset of Python. web/docs/users/python.md is the language reference.
 //
 // A text holds a program, a line ====, and a scenario. To run one, give the scenario parser a lookup function that knows the language:
 //

@@ -1,5 +1,11 @@
 // Package evidence describes how far each engine can be trusted: what it was modeled on, and how it compared with recorded runs of the
 // real program. The site and the command line both present what this package returns.
+//
+// An engine counts as checked against a real server if it has a recorded run. The other levels are declared in
+// basis.go, which may cite only what the engine's doc.go cites.
+//
+// A summary such as "3 of 5 expectations agree" counts expect and run until lines, and applies only to the unchanged
+// scenario. A scenario that exists only in real/NAME.yaml runs as PROTOCOL/NAME, but only /evidence/PROTOCOL lists it.
 package evidence
 
 import (
