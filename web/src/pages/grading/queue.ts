@@ -1,7 +1,7 @@
 // Grades the submissions of one assignment, each distinct text once. A failure of the grader or the network never becomes a grade.
 //
-// Each text is graded in a new worker in the teacher's browser, with the assignment's secret. `quorumlab grade` gives the same grades,
-// which web/tests/browsertest/grading_test.go checks.
+// Each text is graded by the Go graders, in workers in the teacher's browser, with the assignment's secret.
+// `quorumlab grade` gives the same grades, which web/tests/browsertest/grading_test.go checks.
 //
 // - If the material, the text or a module can't be loaded, the submission is not graded, and is retried. Its points are blank, never 0.
 // - An endless loop or a huge value fails only that check. A slow program stops at a limit on work that is the same on every machine.
