@@ -178,7 +178,8 @@ func TestAnAnswerCountsByItsPlaceInTheLogWhereverItCameIn(t *testing.T) {
 		}
 		ben.say(wire.Vote{M: "vote", Q: q, X: "n1"})
 		if q%2 == 0 {
-			ben.hear("ok")
+			for ben.hear("ok").Q != q { // the ok of an earlier question's vote may come first
+			}
 		}
 		teacher.do(fmt.Sprintf(`"is":"close","q":%d`, q)) // while he answers, or after
 		ben.say(wire.Vote{M: "vote", Q: q, X: "n2"})

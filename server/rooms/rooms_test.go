@@ -139,6 +139,7 @@ type reply struct {
 	N    int               `json:"n"`
 	K    int64             `json:"k"`
 	H    int64             `json:"h"`
+	Q    int               `json:"q"`
 	E    []json.RawMessage `json:"e"`
 	Code any               `json:"code"`
 	Say  string            `json:"say"`
