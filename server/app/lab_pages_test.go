@@ -85,7 +85,7 @@ func TestATeachersLabIsServedAndLinkedFromItsLesson(t *testing.T) {
 	}
 	s := start(t, func(s *Server) {
 		withLessons(t)(s)
-		s.Shelf = shelf.New(files, shelf.Texts{Catalog: s.Catalog, Lessons: s.Lessons}, os.DirFS("lesson/testdata/lessons"), all.Protocol)
+		s.Shelf = shelf.New(files, shelf.Texts{Catalog: s.Catalog, Lessons: s.Lessons}, os.DirFS("../lesson/testdata/lessons"), all.Protocol)
 	})
 	has(t, s, "/labs", "From your teacher", `href="/labs/week-1"`, "Send a ping.", "2 points")
 	has(t, s, "/labs/week-1", `href="/lessons/what-leads"`, "The task.", "<details><summary>Hint 1: timers", "&lt;/code&gt;&lt;script&gt;", "&lt;i&gt;Works")

@@ -17,7 +17,7 @@ import (
 // withLessons gives a server the sample lessons.
 func withLessons(t *testing.T) func(*Server) {
 	t.Helper()
-	course, err := lesson.Load(os.DirFS("lesson/testdata/lessons"))
+	course, err := lesson.Load(os.DirFS("../lesson/testdata/lessons"))
 	if err == nil {
 		err = course.Tell(all.Protocol)
 	}
