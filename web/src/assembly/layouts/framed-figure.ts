@@ -16,7 +16,7 @@ import { compareButton, type CommonParts } from "./layout";
 import { Panes, type PaneName } from "./panes";
 import { trimming } from "./trim-stage";
 
-/** The height of the row above a system's stage that opens its parts, in px. Must match framed-figure.css. */
+/** The height of the row above a system's stage that opens its parts, in px. The build checks it against framed-figure.css. */
 export const partsRowHeight = 52;
 
 /** The parts that a figure's view and tools add to the common ones. */

@@ -6,6 +6,7 @@ import { narrowInColumnBelow } from "../../figure/widths";
 import { partsRowHeight } from "../../assembly/layouts/framed-figure";
 import { trimming } from "../../assembly/layouts/trim-stage";
 import { Picture } from "../../drawing/picture/picture";
+import sheet from "../../../styles/framed-figure.css" with { type: "text" };
 
 /** The figure's widths on small and ordinary phones, in the two columns, and inline. */
 const widths = [344, 374, 680, 840, 1120];
@@ -16,13 +17,42 @@ const longViews = ["consistency", "history", "joined-logs", "trace-subject"], mi
 /** What the space-time diagram has above it and, for bulk traffic, below it. */
 const spaceTimeHeading = 40, trafficCharts = 220;
 
-/** The height of a frame's rows other than its views. Must match framed-figure.css. */
+/** The height or least height, in px, that the style sheet's rule with exactly this selector sets. */
+function styledHeight(selector: string): number {
+  const rule = sheet.split("\n").find((line) => line.startsWith(`${selector} {`)) ?? "";
+  const [, px] = /[ ;](?:min-)?height: (\d+)px;/.exec(rule) ?? [];
+  if (px === undefined) throw new Error(`framed-figure.css has no line that sets the height of ${selector} in px`);
+  return Number(px);
+}
+
+/** The heights of the rows around a frame's views. A narrow frame hides its tools, and has a lower top row if that has no tabs. */
+const wideRows = {
+  tools: styledHeight(".framed > .ql-tools"),
+  topWithTabs: styledHeight(".framed > .top"),
+  topWithoutTabs: styledHeight(".framed > .top"),
+  narration: styledHeight(".framed > .told"),
+  controls: styledHeight(".lab.figure.framed > .ql-ctl.bar"),
+};
+const narrowRows = {
+  tools: 0,
+  topWithTabs: wideRows.topWithTabs,
+  topWithoutTabs: styledHeight(".framed.narrow > .top:not(:has(.views))"),
+  narration: styledHeight(".framed.narrow > .told"),
+  controls: styledHeight(".lab.figure.framed.narrow > .ql-ctl.bar"),
+};
+
+// A live figure needs this height too, but has no text of the style sheet to read it from.
+if (partsRowHeight !== styledHeight(".framed .open-part.open-part")) throw new Error("partsRowHeight differs from framed-figure.css");
+
+/** The height of a frame's rows other than its views. */
 export function heightAroundViews(figure: Element, width: number): number {
-  const narrow = width < narrowInColumnBelow, has = (selector: string): boolean => figure.querySelector(selector) !== null;
-  const tools = has(".ql-tools") && !narrow ? 36 : 0;
-  const top = !has(".top") ? 0 : narrow && !has(".views") ? 32 : 44;
-  const narration = has(".silent") ? 0 : narrow ? 38 : 48;
-  return tools + top + narration + (narrow ? 45 : 56);
+  const rows = width < narrowInColumnBelow ? narrowRows : wideRows;
+  const has = (selector: string): boolean => figure.querySelector(selector) !== null;
+  let height = rows.controls;
+  if (has(".ql-tools")) height += rows.tools;
+  if (has(".top")) height += has(".views") ? rows.topWithTabs : rows.topWithoutTabs;
+  if (!has(".silent")) height += rows.narration;
+  return height;
 }
 
 /** Returns a list for listedHeight in page/placement.ts. */
