@@ -107,7 +107,7 @@ func (at site) label(first *plan.Step, own [][]*plan.Step) string {
 	var words []string
 	for _, call := range own {
 		word := call[0].Route.Value
-		if label := at.wordingOf(call[0]).label; label != "" {
+		if label := at.patternOf(call[0]).label; label != "" {
 			word = label
 		} else if command := call[0].Command; len(command) > 1 && command[0].Value == "sql" {
 			word, _, _ = strings.Cut(strings.ToLower(strings.TrimSpace(command[1].Value)), " ")

@@ -19,7 +19,9 @@ func (at site) lockName() string {
 	return at.s.Name
 }
 
-func lockCall(p *plan.Part, name string) string { return "call " + p.Name + " lock name=" + name }
+func (d *document) lockCall(p *plan.Part, name string) string {
+	return d.call(p, d.pattern(p, "lock").command, name)
+}
 
 // offerCoordination offers a lock or an election, and once the handler has one, a fence for the writes that follow.
 func (at site) offerCoordination(p *plan.Part) {
@@ -37,9 +39,9 @@ func (at site) offerCoordination(p *plan.Part) {
 		help = "One request for each key goes on at a time, and the others wait."
 	}
 	const expiry = " If the holder crashes or pauses, its lease expires and another takes over."
-	at.offer(p.Name, "lock", "% takes a lock in "+p.Name, help+expiry, usual, at.write(true, lockCall(p, name)))
+	at.offerPattern(p, "lock", help+expiry, usual, at.write(true, at.d.lockCall(p, name)))
 	if periodic { // a standby instance would leave its requests and jobs waiting
-		at.offer(p.Name, "leader", "% runs only on the leader elected in "+p.Name, "One instance does every run, and the others stand by."+expiry, usual,
-			at.write(true, "call "+p.Name+" campaign name="+name))
+		at.offerPattern(p, "leader", "One instance does every run, and the others stand by."+expiry, usual,
+			at.write(true, at.d.call(p, at.d.pattern(p, "leader").command, name)))
 	}
 }

@@ -54,8 +54,7 @@ func (at site) offerCount(p *plan.Part, rank int) {
 	d := at.d
 	add, read := d.counting(p)
 	if add != "" && slices.ContainsFunc(d.plan.Steps, d.is(p, add, totalKey)) && find(at.h, d.is(p, read, totalKey)) == nil {
-		at.offer(p.Name, "read-count", "% reads the key's count from "+p.Name, "It looks up the key's total.", rank,
-			at.write(false, d.call(p, read, totalKey)))
+		at.offerPattern(p, "read-count", "It looks up the key's total.", rank, at.write(false, at.statement(p, "read-count")))
 	}
 }
 
@@ -66,13 +65,13 @@ func (d *document) waysToCount(p *plan.Part) []way {
 	if add == "" {
 		return nil
 	}
-	each := way{"count", "% counts each request in " + p.Name, help, add, "count"}
+	each := way{d.pattern(p, "count"), help}
 	if d.tables(p) == nil {
 		each.help += onlyInMemory
 		return []way{each}
 	}
-	return []way{each, {"count-once", "% counts each request once in " + p.Name,
-		"One transaction records the request's ID, and adds 1 to the key's total only if that ID is new.", markSQL, "count once"}}
+	return []way{each, {d.pattern(p, "count-once"),
+		"One transaction records the request's ID, and adds 1 to the key's total only if that ID is new."}}
 }
 
 // countSteps returns the two statements with which a transaction counts.
@@ -123,11 +122,11 @@ func (at site) offerCounters(p *plan.Part) {
 	at.offerCount(p, usual)
 	if d.tables(p) == nil {
 		w := d.waysToCount(p)[0]
-		at.offer(p.Name, w.how, w.title, w.help, unusual, func() {
+		at.offer(p.Name, w.how, w.title(), w.help, unusual, func() {
 			if line := d.partLine(p); option(d.words(line), "capacity") == "" {
 				d.setOption(line, engine.Field{Name: "capacity"}, roomForCounters)
 			}
-			at.write(false, d.call(p, add, totalKey), d.call(p, add, ownID))()
+			at.write(false, at.statement(p, "count"), at.statement(p, "tally"))()
 		})
 		return
 	}
@@ -135,14 +134,14 @@ func (at site) offerCounters(p *plan.Part) {
 	for _, w := range d.waysToCount(p) {
 		transaction := block("transaction "+p.Name, d.countSteps(p, w)...)
 		if written == nil {
-			at.offer(p.Name, w.how, w.title, w.help, usual, at.write(false, transaction...))
+			at.offer(p.Name, w.how, w.title(), w.help, usual, at.write(false, transaction...))
 			continue
 		}
-		at.offer(p.Name, w.how, also(w.title), w.help, usual, at.write(false, transaction...))
+		at.offer(p.Name, w.how, also(w.title()), w.help, usual, at.write(false, transaction...))
 		if wrapper(around(at.h.Body, written), design.Transaction) != nil { // transactions don't nest
 			continue
 		}
-		at.offer(p.Name, w.how+instead, w.title+instead, w.help, unusual, func() {
+		at.offer(p.Name, w.how+instead, w.title()+instead, w.help, unusual, func() {
 			if at.checks() { // nothing would write the key that it reads
 				d.prune(at.h.Body, d.withChecks(at.h, d.is(p, templateOf(p.Kind).read, drawnKey)))
 			}
@@ -159,7 +158,7 @@ func (at site) offerInsteadOfCount(p *plan.Part) {
 	}
 	for _, w := range d.waysToCount(p) {
 		if w.how != c.how {
-			at.offer(p.Name, w.how, w.title+instead, w.help, usual, func() { d.replaceSteps(at.s, c.first, c.last, d.countSteps(p, w)) })
+			at.offer(p.Name, w.how, w.title()+instead, w.help, usual, func() { d.replaceSteps(at.s, c.first, c.last, d.countSteps(p, w)) })
 		}
 	}
 	if written, _ := at.ownWrite(p); written != nil {
@@ -170,7 +169,7 @@ func (at site) offerInsteadOfCount(p *plan.Part) {
 		first, last = c.transaction, c.transaction
 	}
 	for _, w := range at.waysToWrite(p) {
-		at.offer(p.Name, w.how+instead, w.title+instead, w.help, unusual, func() {
+		at.offer(p.Name, w.how+instead, w.title()+instead, w.help, unusual, func() {
 			d.replaceSteps(at.s, first, last, []string{d.call(p, w.command, at.key())})
 		})
 	}

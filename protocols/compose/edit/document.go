@@ -22,6 +22,8 @@ type document struct {
 
 	keys    map[*plan.Step]string // what keyIn has found out; nil until it is called
 	keyless map[*plan.Step]bool   // the same for getsOnlyID
+
+	patternsOf map[*plan.Part][]pattern // the tables that have been built
 }
 
 func parse(text string) (*document, error) {

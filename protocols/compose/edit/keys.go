@@ -155,7 +155,7 @@ func (at site) rekey(was site) (changed bool) {
 		switch {
 		case s.Verb != design.Call:
 		case s.Acquires():
-			relocked = !at.sharesLock(s) && replace(s, lockCall(s.Part, oldLock), lockCall(s.Part, lock))
+			relocked = !at.sharesLock(s) && replace(s, d.lockCall(s.Part, oldLock), d.lockCall(s.Part, lock))
 		case isFence(s) && relocked:
 			replace(s, fenceCheck(s.Part, oldLock)[0], fenceCheck(s.Part, lock)[0])
 		case was.key() != at.key():

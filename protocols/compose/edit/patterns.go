@@ -1,260 +1,178 @@
 package edit
 
 import (
-	"slices"
 	"strings"
 
-	"quorumlab/protocols/compose/internal/design"
 	"quorumlab/protocols/compose/internal/plan"
-	"quorumlab/protocols/engine"
 )
 
-// The commands of the patterns, which the offers write and the arrows' titles recognize.
+// A pattern is a call that the canvas can write, with the words for it. The text is the canvas's only state, so nothing records
+// which offer wrote a line. Instead the offer writes the line from a pattern, and the arrow finds the pattern that the line matches.
+//
+// For example, a cache's pattern "invalidate" has the command `delete key=$key`. Its offer is titled "api removes the key from cache
+// after it writes", and adds `call cache delete key=$key`. An arrow with that line gets the same title, whoever wrote the line. If
+// the reader changes the key, no pattern matches, and the title is "api calls cache: delete".
+type pattern struct {
+	how     string // its name among the part's patterns, and in the gesture that writes it, if it is that gesture's main call
+	phrase  string // follows the service's name in titles
+	label   string // for the arrow; "" if the command's first word says enough
+	command string // as in a template; "" if the part lacks it, or if the statements depend on the design, as a saga's do
+	key     string // what KEY in the command stands for
+
+	when condition // if set, a call matches only where this holds too
+	like condition // if set, it recognizes the call, which then need not be exactly the command
+}
+
+// A condition is about a call in a handler.
+type condition func(at site, call *plan.Step) bool
+
+// requestKey is the key of a pattern that is written with the handler's key, and recognized with either [ownID] or [drawnKey].
+const requestKey = "the request's key"
+
+// patterns returns the table for a part. A call has the first pattern that it matches.
+func (d *document) patterns(p *plan.Part) []pattern {
+	if d.patternsOf == nil {
+		d.patternsOf = map[*plan.Part][]pattern{}
+	}
+	if d.patternsOf[p] == nil {
+		d.patternsOf[p] = d.newPatterns(p)
+	}
+	return d.patternsOf[p]
+}
+
+func (d *document) newPatterns(p *plan.Part) []pattern {
+	t := templateOf(p.Kind)
+	saga := []pattern{
+		{phrase: "keeps its saga log in " + p.Name, like: site.logsSaga},
+		{phrase: "compensates unfinished sagas in " + p.Name, like: site.recoversSaga},
+	}
+	refund := pattern{phrase: "refunds the charge if a later step fails", like: site.undoes}
+	switch t.role {
+	case storeRole:
+		return append(saga, d.storePatterns(p)...)
+	case cacheRole:
+		return append(saga, d.cachePatterns(p)...)
+	case queueRole:
+		sendEvent := strings.ReplaceAll(t.write, ownID, "$event")
+		return append(saga,
+			pattern{how: "send", phrase: "sends each request to " + p.Name, command: t.write, key: requestKey},
+			pattern{how: "send-event", phrase: "sends each event to " + p.Name, command: sendEvent, key: "$event"})
+	case providerRole:
+		const charge = "charge order=$id amount=100"
+		return append(saga,
+			pattern{how: "charge", phrase: "charges at " + p.Name, command: charge},
+			pattern{how: "charge-once", phrase: "charges at " + p.Name + " with an idempotency key",
+				command: charge + " " + idempotencyKey + "=$id"},
+			refund)
+	case coordinatorRole:
+		return append(saga,
+			pattern{how: "lock", phrase: "takes a lock in " + p.Name, command: "lock name=KEY", like: acquiresBy("lock")},
+			pattern{how: "leader", phrase: "runs only on the leader elected in " + p.Name, command: "campaign name=KEY",
+				like: acquiresBy("campaign")})
+	}
+	return saga
+}
+
+func (d *document) storePatterns(p *plan.Part) []pattern {
+	t, db := templateOf(p.Kind), p.Name
+	add, readCount := d.counting(p)
+	checks, outbox := "checks that the key is free in "+db+", then writes it", "writes to "+db+", with an outbox"
+	empties, reserves := "empties the outbox in "+db, "reserves stock in "+db
+	return []pattern{
+		{how: "count", phrase: "counts each request in " + db, label: "count", command: add, like: inCount("count")},
+		{how: "count-once", phrase: "counts each request once in " + db, label: "count once", command: markSQL,
+			like: inCount("count-once")},
+		{how: "read-count", phrase: "reads the key's count from " + db, label: "read count", command: readCount, key: totalKey},
+
+		{how: "check", phrase: checks, label: "check", command: t.read, key: drawnKey, when: site.refusesTakenKey},
+		{how: "checked-write", phrase: checks, command: t.write, key: requestKey, when: site.checksStore},
+
+		{how: "outbox", phrase: outbox, command: t.write, key: requestKey, when: alongside("add-event")},
+		{how: "add-event", phrase: outbox, label: "outbox", command: `sql "INSERT INTO outbox VALUES ('$id', 'new')"`},
+		{how: "poll-events", phrase: empties, command: `sql "SELECT id FROM outbox LIMIT 100"`},
+		{how: "delete-event", phrase: empties, command: `sql "DELETE FROM outbox WHERE id = '$event'"`},
+
+		{how: "read", phrase: "reads from " + db, command: t.read, key: drawnKey},
+		{how: "list", phrase: "lists the key's rows in " + db, label: "list", command: t.list},
+
+		{how: "reserve", phrase: reserves, command: `sql "` + reserveSQL + `"`, like: anywhere(runsSQL(reserveSQL))},
+		{how: "take-stock", phrase: reserves, command: `sql "` + takeSQL + `"`, like: anywhere(runsSQL(takeSQL))},
+		{phrase: "fences its writes to " + db + " with the lock's token", label: "fence", like: anywhere(isFence)},
+		{phrase: "undoes the write if any step fails", like: site.undoes},
+
+		{how: "write", phrase: "writes each request to " + db, command: t.write, key: requestKey},
+		{how: "claim", phrase: "claims each request's key in " + db, label: "claim", command: t.claim, key: requestKey},
+		{how: "overwrite", phrase: "overwrites the key's value in " + db, label: "overwrite", command: t.overwrite, key: requestKey},
+		{how: "append", phrase: "adds a row for each request to " + db, label: "add row", command: t.add, key: requestKey},
+	}
+}
+
+func (d *document) cachePatterns(p *plan.Part) []pattern {
+	add, readCount := d.counting(p)
+	cache, counts := p.Name, "counts each request in "+p.Name
+	all := []pattern{
+		{how: "count", phrase: counts, label: "count", command: add, key: totalKey},
+		{how: "tally", phrase: counts, label: "count", command: add, key: ownID, when: site.tallies},
+		{how: "read-count", phrase: "reads the key's count from " + cache, label: "read count", command: readCount, key: totalKey},
+		{how: "lock", phrase: "takes a lock in " + cache, label: "lock", command: templateOf(p.Kind).lock, key: requestKey},
+		{how: "rate-limit", phrase: "limits the rate with " + cache, command: "incr key=rate-$key ttl=1s"},
+		{how: "invalidate", phrase: "removes the key from " + cache + " after it writes", command: "delete key=$key"},
+	}
+	for _, store := range d.plan.Parts {
+		if templateOf(store.Kind).role == storeRole {
+			caches := "caches reads of " + store.Name + " in " + cache
+			all = append(all,
+				pattern{how: "cache-aside with=" + store.Name, phrase: caches, command: lookUpCommand, when: cachesReadsOf(store)},
+				pattern{how: "fill with=" + store.Name, phrase: caches, command: fillCommand, when: cachesReadsOf(store)})
+		}
+	}
+	return all
+}
+
+// The two commands of cache-aside.
 const (
-	chargeCommand = "charge order=$id amount=100"
-
-	lookUpCommand     = "get key=$key"
-	fillCommand       = "set key=$key value=$it ttl=20s noreply=true" // a failed set would clear $it
-	invalidateCommand = "delete key=$key"
-	rateCommand       = "incr key=rate-$key ttl=1s"
-
-	addEventSQL    = `sql "INSERT INTO outbox VALUES ('$id', 'new')"`
-	pollOutboxSQL  = `sql "SELECT id FROM outbox LIMIT 100"`
-	deleteEventSQL = `sql "DELETE FROM outbox WHERE id = '$event'"`
+	lookUpCommand = "get key=$key"
+	fillCommand   = "set key=$key value=$it ttl=20s noreply=true" // a failed set would clear $it
 )
 
-// declaredTables lists the tables of a SQL part, with their types.
-func (d *document) declaredTables(p *plan.Part) []string {
-	if p.Kind.Transaction == nil {
-		return nil
-	}
-	fields, _ := engine.Describe(d.plan.Settings.Params[p.Index])
-	return strings.Split(fields[engine.FieldIndex(fields, "tables")].Value, ",")
-}
-
-// tables lists the tables of a SQL part.
-func (d *document) tables(p *plan.Part) []string { return tableNames(d.declaredTables(p)) }
-
-func tableNames(declared []string) (names []string) {
-	for _, table := range declared {
-		name, _, _ := strings.Cut(table, ":")
-		names = append(names, name)
-	}
-	return names
-}
-
-// call fills in a template's command, and returns the statement.
-func (d *document) call(p *plan.Part, command, key string) string {
-	if strings.Contains(command, "TABLE") && p.Kind.Transaction != nil {
-		command = strings.ReplaceAll(command, "TABLE", d.tables(p)[0])
-	}
-	return "call " + p.Name + " " + strings.ReplaceAll(command, "KEY", key)
-}
-
-// gives matches the calls to a part that are like a template's command: they have its verb, and their SQL starts as its SQL does.
-func (d *document) gives(p *plan.Part, command string) func(*plan.Step) bool {
-	words, _ := engine.Words(d.call(p, command, "KEY"))
-	return func(s *plan.Step) bool {
-		if s.Verb != design.Call || s.Part != p || command == "" || s.Command[0].Value != words[2].Value {
-			return false
+// pattern returns the part's pattern with a name.
+func (d *document) pattern(p *plan.Part, how string) pattern {
+	for _, row := range d.patterns(p) {
+		if row.how == how {
+			return row
 		}
-		if words[2].Value != "sql" {
-			return true
-		}
-		start, _, _ := strings.Cut(words[3].Value, "KEY")
-		return strings.HasPrefix(s.Command[1].Value, start)
 	}
+	panic(p.Name + " has no pattern " + how)
 }
 
-// keyOf returns the key that a write has.
-func keyOf(s *plan.Step) string {
-	if s.Command[0].Value != "sql" {
-		return option(s.Command, "key")
+// title is that of the pattern's offer, in which % stands for the service.
+func (row pattern) title() string { return "% " + row.phrase }
+
+// statement writes the call of one of the part's patterns.
+func (at site) statement(p *plan.Part, how string) string {
+	row := at.d.pattern(p, how)
+	if row.key == requestKey {
+		return at.d.call(p, row.command, at.key())
 	}
-	_, rest, _ := strings.Cut(s.Command[1].Value, "'")
-	key, _, _ := strings.Cut(rest, "'")
-	return key
+	return at.d.call(p, row.command, row.key)
 }
 
-// offerCalls offers the ways in which a handler can use a part.
-func (at site) offerCalls(p *plan.Part) {
-	t, name, rank := templateOf(p.Kind), p.Name, usual
-	if at.leaf() && at.h != nil {
-		rank = needed
-	}
-	lacks := func(command string) bool { return find(at.h, at.d.gives(p, command)) == nil }
-	if at.d.isSagaLog(p) {
-		return
-	}
-	at.offerSaga(name)
-	if at.h == nil || !at.d.ownsSaga(at.h) {
-		defer at.offerTwoPhase(p)
-	}
+// offerPattern adds the offer that has a pattern's name and title.
+func (at site) offerPattern(p *plan.Part, how, help string, rank int, apply func()) {
+	at.offer(p.Name, how, at.d.pattern(p, how).title(), help, rank, apply)
+}
+
+// matches reports whether a call is an instance of a pattern of its part.
+func (at site) matches(row pattern, call *plan.Step) bool {
+	is := func(key string) bool { return at.d.is(call.Part, row.command, key)(call) }
+	var found bool
 	switch {
-	case t.role == breakerRole:
-		at.offerGuards(p)
-	case at.s.Visitors:
-	case t.role == queueRole && lacks(t.write) && (at.h == nil || at.h.Part != p):
-		help := "It responds once the queue has acknowledged the record."
-		if at.key() == drawnKey && !carriesKeys(p) {
-			help += " The job has the request's ID, but not its key."
-		}
-		at.offer(name, "send", "% sends each request to "+name, help, rank, at.write(false, at.d.call(p, t.write, at.key())))
-	case t.role == storeRole:
-		if at.likelyReads() {
-			at.offerLookups(p)
-		}
-		at.offerWrites(p, rank)
-		at.offerCounters(p)
-		at.offerReservation(p)
-		at.offerOutbox(p)
-		at.offerRead(p, unusual)
-		at.offerList(p, unusual)
-	case t.role == coordinatorRole:
-		at.offerCoordination(p)
-	case t.role == cacheRole:
-		if at.likelyReads() {
-			at.offerCount(p, needed)
-		}
-		at.offerCache(p)
-		at.offerCounters(p)
-	case t.role == providerRole && lacks("charge"):
-		charge := at.d.call(p, chargeCommand, "")
-		at.offer(name, "charge", "% charges at "+name, "Without an idempotency key, a repeated call charges again.", rank, at.write(false, charge))
-		at.offer(name, "charge-once", "% charges at "+name+" with an idempotency key", "A repeated call returns the first call's result.", rank,
-			at.write(false, charge+" idempotency-key=$id"))
+	case row.like != nil:
+		found = row.like(at, call)
+	case row.key == requestKey:
+		found = is(ownID) || is(drawnKey)
+	default:
+		found = is(row.key)
 	}
-}
-
-func (at site) offerSingleFlight(store *plan.Part, read *plan.Step) {
-	if path := around(at.h.Body, read); wrapper(path, design.SingleFlight) == nil && wrapper(path, design.Transaction) == nil {
-		at.offer(store.Name, "single-flight", "% coalesces its reads of "+store.Name, "Concurrent requests for one key share a single read (single-flight).",
-			unusual, func() { at.d.wrap(at.s, read, read, []string{string(design.SingleFlight)}) })
-	}
-}
-
-// offerFallbackCounter offers a cache as the else of a rate limit that fails open.
-func (at site) offerFallbackCounter(cache *plan.Part) {
-	try := find(at.h, func(s *plan.Step) bool {
-		return s.Verb == design.Try && s.Else == nil && len(s.Body) == 1 && s.Body[0].Verb == design.Call && at.d.gives(s.Body[0].Part, "incr")(s.Body[0])
-	})
-	if try == nil {
-		return
-	}
-	first := try.Body[0]
-	at.offer(cache.Name, "fallback with="+first.Part.Name, "% counts in "+cache.Name+" while "+first.Part.Name+" is down", "The rate limit then fails open only if both are down.",
-		needed, func() {
-			indent, count := at.d.indent(at.d.declared(try.Line)), "call "+cache.Name
-			for _, w := range first.Command {
-				count += " " + w.String()
-			}
-			at.d.insert(at.d.declared(first.LastLine), append([]string{indent + "else"}, at.d.styled(at.s, indent+step, block("try", count))...)...)
-		})
-}
-
-func (at site) offerGuards(breaker *plan.Part) {
-	if at.h == nil || at.s.Visitors {
-		return
-	}
-	walk(at.h.Body, func(s *plan.Step) {
-		path := around(at.h.Body, s)
-		if s.Verb != design.Call && s.Verb != design.Ask || at.d.isSagaLog(s.Part) || compensates(s) || wrapper(path, design.Guard) != nil || wrapper(path, design.Transaction) != nil {
-			return
-		}
-		at.offer(breaker.Name, "guard with="+s.Target.Value, "Guard %'s call to "+s.Target.Value+" with "+breaker.Name, "While the circuit is open, the call fails at once.",
-			usual, func() { at.d.wrap(at.s, s, s, []string{"guard " + breaker.Name}) })
-	})
-}
-
-func (at site) offerCache(cache *plan.Part) {
-	lacks := func(command string) bool { return find(at.h, at.d.gives(cache, command)) == nil }
-	for _, store := range at.d.plan.Parts {
-		t := templateOf(store.Kind)
-		if t.role != storeRole || !lacks("get") || at.d.isSagaLog(store) || at.checks() {
-			continue
-		}
-		lookUp := append(block("try", at.d.call(cache, lookUpCommand, "")), "missing")
-		fill := append([]string{"missing", "else"}, indented(at.d.call(cache, fillCommand, ""))...)
-		load := t.read
-		if t.list != "" && at.d.onlyAdds(store) {
-			load = t.list
-		}
-		apply := at.write(false, slices.Concat(lookUp, indented(at.d.call(store, load, "$key")), indented(fill...))...)
-		rank := usual
-		if read := at.readOf(store); read != nil {
-			if !slices.ContainsFunc(at.d.plan.Steps, targets(cache.Name)) {
-				rank = needed
-			}
-			path := around(at.h.Body, read)
-			if i := slices.Index(path, at.d.sagaTry(at.h)); i > 0 { // a cache hit must not skip the saga's other steps
-				if at.d.retriesJob(path[i]) {
-					i--
-				}
-				path = path[:max(1, i)]
-			}
-			apply = func() { at.d.wrap(at.s, path[len(path)-1], path[len(path)-1], lookUp, fill...) }
-		}
-		at.offer(cache.Name, "cache-aside with="+store.Name, "% caches reads of "+store.Name+" in "+cache.Name,
-			"Cache-aside: on a miss it reads the database, and keeps the value for 20 s.", rank, apply)
-	}
-	writes := find(at.h, func(s *plan.Step) bool {
-		return s.Verb == design.Call && templateOf(s.Part.Kind).role == storeRole && at.d.effectOf(s).read != ""
-	})
-	if writes != nil && lacks("delete") {
-		rank := unusual
-		if slices.ContainsFunc(at.d.plan.Steps, at.d.is(cache, lookUpCommand, "")) {
-			rank = usual
-		}
-		at.offer(cache.Name, "invalidate", "% removes the key from "+cache.Name+" after it writes",
-			"The next cached read then gets the new value from the database. It goes on if the cache is down.", rank,
-			at.write(false, block("try", at.d.call(cache, invalidateCommand, ""))...))
-	}
-	add, _ := at.d.counting(cache)
-	limits := func(s *plan.Step) bool {
-		return at.d.gives(cache, "incr")(s) && !at.d.is(cache, add, totalKey)(s) && !at.d.is(cache, add, ownID)(s)
-	}
-	if find(at.h, limits) == nil {
-		at.offerFallbackCounter(cache)
-		at.offer(cache.Name, "rate-limit", "% limits the rate with "+cache.Name, "It allows 10 requests a second for each key, and all of them while the cache is down.", usual,
-			at.write(true, slices.Concat(block("try", at.d.call(cache, rateCommand, "")), block("above 10", "fail"))...))
-	}
-	if lacks("add") {
-		at.offer(cache.Name, "lock", "% takes a lock in "+cache.Name, "Only the first request for a key goes on, until the lock expires after 30 s or the cache forgets it.", usual,
-			at.write(true, at.d.call(cache, templateOf(cache.Kind).lock, at.key())))
-	}
-}
-
-// offerOutbox offers to replace a write and a send with one transaction, and a relay that sends later.
-func (at site) offerOutbox(db *plan.Part) {
-	d, write := at.d, templateOf(db.Kind).write
-	inTransaction := func(s *plan.Step) bool { return s.Verb == design.Transaction }
-	if tables := d.tables(db); len(tables) < 2 || !slices.Contains(tables[1:], "outbox") || find(at.h, inTransaction) != nil {
-		return
-	}
-	replaced := d.gives(db, write)
-	if written, w := at.ownWrite(db); written != nil {
-		write, replaced = w.command, func(s *plan.Step) bool { return s == written }
-	}
-	for _, queue := range d.plan.Parts {
-		t := templateOf(queue.Kind)
-		if t.role != queueRole || at.h != nil && at.h.Part == queue {
-			continue
-		}
-		at.offer(db.Name, "outbox with="+queue.Name, "% writes to "+db.Name+", with an outbox for "+queue.Name,
-			"One transaction stores the request and its event. A new service, the relay, sends each event at least once.", unusual, func() {
-				if at.h != nil {
-					d.prune(at.h.Body, func(s *plan.Step) bool { return replaced(s) || d.gives(queue, t.write)(s) })
-				}
-				event := block("above 0", d.call(db, addEventSQL, ""))
-				at.write(false, block("transaction "+db.Name, append([]string{d.call(db, write, at.key())}, event...)...)...)()
-				send := block("each 100 as=event", d.sendEvent(queue), d.call(db, deleteEventSQL, ""))
-				poll := block("every 100ms", append([]string{d.call(db, pollOutboxSQL, "")}, send...)...)
-				d.insert(d.declared(d.plan.Design.Lines), block("service "+d.freeName("relay"), poll...)...)
-			})
-	}
-}
-
-// sendEvent returns the statement with which an outbox's relay sends an event.
-func (d *document) sendEvent(queue *plan.Part) string {
-	return strings.ReplaceAll(d.call(queue, templateOf(queue.Kind).write, ownID), ownID, "$event")
+	return found && (row.when == nil || row.when(at, call))
 }

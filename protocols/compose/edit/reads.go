@@ -39,15 +39,15 @@ func (at site) readOf(p *plan.Part) *plan.Step {
 
 // offerRead offers to look up the request's key, or once the handler does, to coalesce those reads.
 func (at site) offerRead(p *plan.Part, rank int) {
-	const title, help = "% reads from ", "It looks up the request's key."
+	const help = "It looks up the request's key."
 	d, t := at.d, templateOf(p.Kind)
-	read, s := d.call(p, t.read, drawnKey), at.readOf(p)
+	title, read, s := d.pattern(p, "read").title(), at.statement(p, "read"), at.readOf(p)
 	if s == nil {
-		at.offer(p.Name, "read", title+p.Name, help, rank, at.write(false, read))
+		at.offer(p.Name, "read", title, help, rank, at.write(false, read))
 		return
 	}
 	if d.is(p, t.list, "")(s) {
-		at.offer(p.Name, "read", title+p.Name+" by key instead", help, unusual, func() { d.setCode(d.declared(s.Line), read) })
+		at.offer(p.Name, "read", title+" by key instead", help, unusual, func() { d.setCode(d.declared(s.Line), read) })
 	}
 	if !at.checks() {
 		at.offerSingleFlight(p, s)
@@ -61,7 +61,7 @@ func (at site) offerList(p *plan.Part, rank int) {
 	if t.list == "" || !slices.ContainsFunc(d.plan.Steps, d.is(p, t.add, "")) {
 		return
 	}
-	title, list := "% lists the key's rows in "+p.Name, d.call(p, t.list, "")
+	title, list := d.pattern(p, "list").title(), at.statement(p, "list")
 	switch s := at.readOf(p); {
 	case s == nil:
 		at.offer(p.Name, "list", title, help, rank, at.write(false, list))

@@ -79,9 +79,9 @@ func (at site) offerReservation(db *plan.Part) {
 	} else if !strings.Contains(stock, "items/widget:") {
 		stock += "," + stockRow
 	}
-	take := append([]string{d.call(db, `sql "`+takeSQL+`"`, "")}, block("missing", `fail "out of stock"`)...)
-	write := at.write(false, block("transaction "+db.Name, append([]string{d.call(db, `sql "`+reserveSQL+`"`, "")}, block("above 0", take...)...)...)...)
-	at.offer(db.Name, "reserve", "% reserves stock in "+db.Name, "One transaction takes an item from the stock, and records the reservation.", usual, func() {
+	take := append([]string{at.statement(db, "take-stock")}, block("missing", `fail "out of stock"`)...)
+	write := at.write(false, block("transaction "+db.Name, append([]string{at.statement(db, "reserve")}, block("above 0", take...)...)...)...)
+	at.offerPattern(db, "reserve", "One transaction takes an item from the stock, and records the reservation.", usual, func() {
 		d.setOption(d.partLine(db), tables, strings.Join(declared, ","))
 		d.setOption(d.partLine(db), rows, stock)
 		write()

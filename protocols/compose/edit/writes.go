@@ -8,11 +8,11 @@ import (
 	"quorumlab/protocols/compose/internal/plan"
 )
 
-// A way is one way to store or count a request. The ways differ in what happens when its key exists, or when it is repeated.
+// A way is a pattern that stores or counts a request, with the help of its offer. The ways differ in what happens when the
+// request's key exists, or when the request is repeated.
 type way struct {
-	how, title, help string
-	command          string // a template's
-	label            string // as in wording
+	pattern
+	help string
 }
 
 // instead ends the title of an offer that replaces a step. It also ends the gesture, if the one without it adds a step.
@@ -35,11 +35,11 @@ func (at site) waysToWrite(p *plan.Part) []way {
 		keepsAll += " Only a SQL database can list them by key."
 	}
 	all := []way{
-		{"write", "% writes each request to " + p.Name, plain, t.write, ""},
-		{"claim", "% claims each request's key in " + p.Name,
-			"The first request gets the key, and the primary key refuses the others: for a seat or a username." + needsKeys, t.claim, "claim"},
-		{"overwrite", "% overwrites the key's value in " + p.Name, "The last write wins: for a profile or a position." + needsKeys, t.overwrite, "overwrite"},
-		{"append", "% adds a row for each request to " + p.Name, keepsAll, t.add, "add row"},
+		{at.d.pattern(p, "write"), plain},
+		{at.d.pattern(p, "claim"),
+			"The first request gets the key, and the primary key refuses the others: for a seat or a username." + needsKeys},
+		{at.d.pattern(p, "overwrite"), "The last write wins: for a profile or a position." + needsKeys},
+		{at.d.pattern(p, "append"), keepsAll},
 	}
 	return slices.DeleteFunc(all, func(w way) bool { return w.command == "" })
 }
@@ -80,12 +80,12 @@ func (at site) offerWrites(p *plan.Part, rank int) {
 		}
 		switch {
 		case written != nil && d.code(d.declared(written.Line)) != statement:
-			at.offer(p.Name, w.how, w.title+instead, w.help, unusual, func() { d.setCode(d.declared(written.Line), statement) })
+			at.offer(p.Name, w.how, w.title()+instead, w.help, unusual, func() { d.setCode(d.declared(written.Line), statement) })
 		case written == nil && !writes && !claims && at.ownCount(p) != nil:
-			at.offer(p.Name, w.how, also(w.title), w.help, unusual, at.write(false, statement))
+			at.offer(p.Name, w.how, also(w.title()), w.help, unusual, at.write(false, statement))
 			at.last().unlisted = i > 0 // the plain write can then be replaced
 		case written == nil && !writes && (i == 0 || !claims):
-			at.offer(p.Name, w.how, w.title, w.help, rank, at.write(false, statement))
+			at.offer(p.Name, w.how, w.title(), w.help, rank, at.write(false, statement))
 		}
 	}
 	if find(at.h, d.gives(p, t.read)) == nil && (written != nil || !writes && !claims) {
@@ -102,9 +102,9 @@ const (
 
 // offerCheck offers to read the key before the handler's write, or before a new one if that is nil.
 func (at site) offerCheck(p *plan.Part, written *plan.Step) {
-	d, t := at.d, templateOf(p.Kind)
-	check := append([]string{d.call(p, t.read, drawnKey), "missing", step + workAfterCheck}, block("else", `fail "`+takenReason+`"`)...)
-	apply := at.write(false, append(check, d.call(p, t.write, at.key()))...)
+	d := at.d
+	check := append([]string{at.statement(p, "check"), "missing", step + workAfterCheck}, block("else", `fail "`+takenReason+`"`)...)
+	apply := at.write(false, append(check, at.statement(p, "checked-write"))...)
 	if written != nil {
 		apply = func() {
 			path := around(at.h.Body, written)
@@ -112,7 +112,7 @@ func (at site) offerCheck(p *plan.Part, written *plan.Step) {
 			d.insert(line-1, d.styled(at.s, d.indent(line), check)...)
 		}
 	}
-	at.offer(p.Name, "check", "% checks that the key is free in "+p.Name+", then writes it",
+	at.offerPattern(p, "check",
 		"It refuses a taken key, and writes a free one 100 ms later. Without a lock, two requests can both pass the check."+at.whyNoKeys(), usual, apply)
 }
 
