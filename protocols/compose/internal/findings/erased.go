@@ -35,7 +35,7 @@ func (r *Run) acknowledgedBy(part *plan.Part) (ops []engine.Op) {
 	for i := range r.writes {
 		w := &r.writes[i]
 		step := r.step(w)
-		knownValue := step.Holds && step.Signed && !slices.Contains(step.Variables, "token")
+		knownValue := step.Holds() && step.Signed() && !slices.Contains(step.Variables, "token")
 		if step.Part != part || !knownValue || w.Result != machine.Applied || w.Op == 0 {
 			continue
 		}

@@ -27,7 +27,7 @@ func (r *Run) ledger() ledger {
 	for i := range r.writes {
 		w := &r.writes[i]
 		at := slot{r.step(w).Place, w.Key}
-		if at.Key == "" && !r.step(w).Signed {
+		if at.Key == "" && !r.step(w).Signed() {
 			at.key = ""
 		}
 		l[at] = append(l[at], w)
@@ -40,7 +40,7 @@ func (r *Run) released(l ledger, at slot, holder *plan.Step, from, until engine.
 	table := plan.Place{Part: at.Part, Table: at.Table}
 	for _, s := range []slot{at, {table, at.key}, {table, ""}} {
 		for _, w := range l[s] {
-			frees := r.step(w).Frees && r.step(w) != holder && w.Result != machine.Skipped
+			frees := r.step(w).Purpose == plan.Frees && r.step(w) != holder && w.Result != machine.Skipped
 			if frees && w.End >= from && w.Start <= until {
 				return true
 			}
@@ -72,7 +72,7 @@ func (r *Run) holds(q *request) (all []hold) {
 	}
 	for _, w := range q.writes {
 		step := r.step(w)
-		if !step.Holds || step.Checked && w.Result != machine.Applied {
+		if !step.Holds() || step.Hold == plan.IfGranted && w.Result != machine.Applied {
 			continue
 		}
 		h := find(step, w.Key)
@@ -133,9 +133,9 @@ func (r *Run) SharedKeys() (all []SharedKey) {
 }
 
 func (r *Run) sharedKey(first, second *hold) SharedKey {
-	exclusive := second.step != nil && first.step.Exclusive && second.step.Exclusive
+	exclusive := second.step != nil && first.step.HoldsAlone() && second.step.HoldsAlone()
 	// A skipped insert of a constant leaves what its request wanted, as in "create it unless it exists".
-	ensures := second.step != nil && !second.step.Signed && second.result == machine.Skipped
+	ensures := second.step != nil && !second.step.Signed() && second.result == machine.Skipped
 	readBack := func(s *plan.Step) bool { return s.Reach != nil && s.Route.Value == second.route.Target.Value }
 	return SharedKey{
 		Finding:   Finding{second.Op, second.id() + " was confirmed for " + second.key + ", and so was " + first.id(), second.Part},
@@ -168,7 +168,7 @@ func (r *Run) Writes() (all Writes) {
 			continue
 		}
 		for _, h := range r.holds(q) {
-			if h.step.Signed && r.judgeWrite(l, &h, erased[entry{h.slot, h.Op}], &all) {
+			if h.step.Signed() && r.judgeWrite(l, &h, erased[entry{h.slot, h.Op}], &all) {
 				break
 			}
 		}

@@ -114,7 +114,7 @@ func (r *Run) refusal(q *request) Finding {
 	step := r.plan.Steps[q.cause().Step]
 	why := step.Reason
 	switch {
-	case step.Holds:
+	case step.Holds():
 		why = q.Key + " is taken in " + step.Part.Name
 	case step.Part != nil:
 		why = q.cause().Failure
@@ -128,12 +128,12 @@ func (r *Run) refusal(q *request) Finding {
 // the database was down. Nobody has what it asked for, so that is a failure.
 func (r *Run) metOrphan(l ledger, q *request) bool {
 	step, orphaned := r.plan.Steps[q.cause().Step], false
-	if !step.Holds {
+	if !step.Holds() {
 		return false
 	}
 	for _, w := range l[slot{step.Place, q.Key}] {
 		holder := r.byOp[w.Op]
-		if holder == nil || !r.step(w).Holds || w.Result == machine.Skipped || w.Start > q.End {
+		if holder == nil || !r.step(w).Holds() || w.Result == machine.Skipped || w.Start > q.End {
 			continue
 		}
 		if holder.Outcome != machine.HadFailed || holder.cause().Kind == machine.Refusal && holder != q {

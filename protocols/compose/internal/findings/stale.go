@@ -28,7 +28,7 @@ func (r *Run) StaleReads(ops []engine.Op) (all []Finding) {
 			continue
 		}
 		for _, h := range r.holds(q) {
-			if h.step.Signed {
+			if h.step.Signed() {
 				f.written[h.slot] = append(f.written[h.slot], h)
 			}
 		}
@@ -92,7 +92,7 @@ func (f *freshness) missed(read *request, at slot, value string) *hold {
 			if !f.released(f.ledger, at, h.step, h.Start, read.End) {
 				return h
 			}
-		case h.result != machine.Applied && (h.step.Exclusive || h.result == machine.Skipped):
+		case h.result != machine.Applied && (h.step.HoldsAlone() || h.result == machine.Skipped):
 			// It was not to replace the value, and counts as a dropped write.
 		case seen.Return < write.Call:
 			return h

@@ -75,7 +75,7 @@ const (
 	Skipped                    // the key was taken, or no row matched
 )
 
-// A Lookup is the result of a read that [plan.KeyUse.Finds].
+// A Lookup is the result of a read that [plan.Finds].
 type Lookup struct {
 	Op    engine.OpID
 	Step  int
@@ -148,7 +148,7 @@ func (p *Process) noteReply(t *task, failure string) {
 
 // noteCall records a write when it is sent, since its result may never come.
 func (p *Process) noteCall(f *frame, step *plan.Step) {
-	if v := &p.tasks[f.Task].Vars; v.Pass == noPass && (step.Holds || step.Frees) {
+	if v := &p.tasks[f.Task].Vars; v.Pass == noPass && (step.Holds() || step.Purpose == plan.Frees) {
 		p.Evidence.Writes = append(p.Evidence.Writes, Write{RequestOf(v.ID), step.Index, v.Key, p.now, p.now, Unknown})
 		f.Writes = []int{len(p.Evidence.Writes) - 1}
 	}
@@ -164,7 +164,7 @@ func (p *Process) noteResult(f *frame, result any, output parts.Output, failure 
 	if declined {
 		t.Cause = Cause{Refusal, failure, step.Index}
 	}
-	if step.Finds && failure == "" && t.Vars.Pass == noPass {
+	if step.Purpose == plan.Finds && failure == "" && t.Vars.Pass == noPass {
 		lookup := Lookup{RequestOf(t.Vars.ID), step.Index, len(output.Values) > 0, t.Vars.Key, strings.Join(output.Values, " ")}
 		p.Evidence.Lookups = append(p.Evidence.Lookups, lookup)
 	}

@@ -15,44 +15,66 @@ type Place struct {
 	Key   string // as written, such as "lock-$key"; "" unless it depends on $key and on no other variable
 }
 
-// A KeyUse says what a call means for the request's key. An ask has the Place of its last call.
+// A KeyUse says what a call means for the request's key. Nobody declares that: it is inferred from the command and the statements
+// around it, so that package findings can tell a double booking from an update in any design. An ask has only a Place, that of its
+// last call.
+//
+//	on book                                  Hold       Purpose
+//	  call db select key=$key                           Checks    since a value makes the request fail
+//	  missing
+//	    call db insert key=$key value=$id    Exclusive            since that check is of the same Place; otherwise Replaceable
+//	  else
+//	    fail "taken"
+//	on show
+//	  call db select key=$key                           Finds
+//	on cancel
+//	  call db delete key=$key                           Frees
 type KeyUse struct {
-	Place  Place
-	Access parts.Access
-
-	Holds     bool // it stores a value at its Place, which is then this request's
-	Signed    bool // that value has the request's ID
-	Exclusive bool // the design means the Place for one request: the call is a claim, or a check refuses a key that is taken
-	Checked   bool // the handler deals with a claim that does not succeed
-	Frees     bool // it frees a key for another request
-	Finds     bool // it is a read whose purpose is to find something, unlike a check that a key is free
+	Place   Place
+	Access  parts.Access
+	Hold    Hold
+	Purpose Purpose
 
 	Fallbacks []Place // where the handler looks next if this read finds nothing, as after a cache miss
 	onMiss    []*Step
 }
 
-// A Reach lists the calls that a visitors' route leads to, also through services and queues.
-type Reach struct {
-	Calls    []*Step
-	Required []*Step // those that hold the visitor's key, and that each confirmed request must make
-	Watched  []Place // where it looks for keys under which another route stores its request's ID
-}
+// A Hold is the right to a key that a call gives its request, by storing the request's own value at its Place.
+type Hold uint8
 
-// Lasts reports whether the route has lasting effects.
-func (r *Reach) Lasts() bool { return slices.ContainsFunc(r.Calls, changesLastingData) }
+// The kinds of holds.
+const (
+	NoHold      Hold = iota
+	Replaceable      // a later request may overwrite the value
+	Exclusive        // the key is meant for one request: the call is a claim, or some read Checks its Place
+	IfGranted        // exclusive too, but the handler deals with a claim that is denied, so only one that succeeds counts
+)
 
-// IgnoresKeys reports whether the route has lasting effects, none of which is stored under its key.
-func (r *Reach) IgnoresKeys() bool {
-	byKey := func(s *Step) bool { return changesLastingData(s) && s.ByKey && s.Part.Kind.Consumer == "" }
-	return r.Lasts() && !slices.ContainsFunc(r.Calls, byKey)
-}
+// A Purpose says why a call reads or removes a key.
+type Purpose uint8
+
+// The purposes. The zero value stands for any other call.
+const (
+	Finds  Purpose = iota + 1 // a read that hopes for a value, and doesn't decide whether to write
+	Checks                    // a read that hopes for none: the handler fails if the key is taken
+	Frees                     // a delete, or an update that resets the value; one that compensates in a try's else doesn't count
+)
+
+// Holds reports whether the call gives its request any hold on its key.
+func (u *KeyUse) Holds() bool { return u.Hold != NoHold }
+
+// HoldsAlone reports whether the design means the call's key for one request.
+func (u *KeyUse) HoldsAlone() bool { return u.Hold == Exclusive || u.Hold == IfGranted }
+
+// Signed reports whether a call's command has $id, so that what it stores tells which request stored it.
+func (s *Step) Signed() bool { return slices.Contains(s.Variables, "id") }
 
 // Stores reports whether any call has a lasting effect.
 func (p *Plan) Stores() bool { return slices.ContainsFunc(p.Steps, changesLastingData) }
 
 // SignsKeys reports whether any call stores a request's ID under its key.
 func (p *Plan) SignsKeys() bool {
-	return slices.ContainsFunc(p.Steps, func(s *Step) bool { return s.Holds && s.Signed })
+	return slices.ContainsFunc(p.Steps, func(s *Step) bool { return s.Holds() && s.Signed() })
 }
 
 // traceKeys sets each step's KeyUse and Decided, and the Reach of the visitors' routes.
@@ -71,17 +93,12 @@ func (p *Plan) traceKeys() {
 		}
 	}
 	for _, s := range p.Steps {
-		refusesTaken := func(read *Step) bool { return read.guardsKey && read.Place == s.Place }
-		s.Exclusive = s.Holds && (s.Access == parts.Claims || slices.ContainsFunc(p.Steps, refusesTaken))
-	}
-	for _, service := range p.Services {
-		for _, h := range service.Routes {
-			if service.Visitors {
-				h.Reach = new(Reach)
-				h.Reach.add(h, true, true, nil)
-			}
+		checksPlace := func(read *Step) bool { return read.Purpose == Checks && read.Place == s.Place }
+		if s.Hold == Replaceable && slices.ContainsFunc(p.Steps, checksPlace) {
+			s.Hold = Exclusive
 		}
 	}
+	p.traceRoutes()
 	p.traceReads()
 }
 
@@ -107,8 +124,8 @@ func describeBlock(block []*Step, around []branch) {
 		if s.Verb == design.Call {
 			s.describeCall(s.test(around), around)
 		}
-		describeBlock(s.Body, append(slices.Clip(around), branch{s, false}))
-		describeBlock(s.Else, append(slices.Clip(around), branch{s, true}))
+		describeBlock(s.Body, append(slices.Clip(around), branch{of: s}))
+		describeBlock(s.Else, append(slices.Clip(around), branch{of: s, isElse: true}))
 	}
 }
 
@@ -124,28 +141,59 @@ func (s *Step) test(around []branch) *Step {
 	return nil
 }
 
+// describeCall sets a call's KeyUse, as far as its own handler tells. test is the statement that tests its result, or nil.
 func (s *Step) describeCall(test *Step, around []branch) {
 	s.Place = Place{s.Part, s.use.Table, s.keyTemplate()}
-	ownValue := !slices.ContainsFunc(s.Variables, func(name string) bool { return name != "key" && name != "id" && name != "token" })
-	stores := s.Access == parts.Overwrites || s.Access == parts.Claims
-	s.Signed = slices.Contains(s.Variables, "id")
-	optionalLock := s.Part.Kind.Volatile && s.Access == parts.Claims && slices.ContainsFunc(around, branch.attempts)
-	fillsCache := s.Part.Kind.Volatile && s.Access == parts.Overwrites && !s.Signed
-	s.Holds = stores && s.Place.Key != "" && ownValue && !optionalLock && !fillsCache
-
-	hasAlternative := func(b branch) bool { return b.attempts() && len(b.of.Body) == 1 && b.of.Else != nil }
-	s.Checked = s.Access == parts.Claims && (test != nil || slices.ContainsFunc(around, hasAlternative))
-
-	resets := s.use.Updates && stores && !s.Signed
-	s.Frees = (s.Access == parts.Deletes || resets) && !slices.ContainsFunc(around, branch.recovers)
-
-	if s.Access == parts.Looks && (s.ByKey || s.ByID) {
-		s.guardsKey = test != nil && test.Verb == design.Missing && slices.ContainsFunc(test.Else, isFail)
-		s.Finds = !s.guardsKey && (test == nil || !slices.ContainsFunc(test.calls(), changesLastingData))
+	s.Hold = s.hold(test, around)
+	switch {
+	case s.Access == parts.Looks && (s.ByKey || s.ByID):
+		s.Purpose = purposeOfRead(test)
 		if test != nil && test.Verb == design.Missing {
 			s.onMiss = test.Body
 		}
+	case s.clearsValue() && !slices.ContainsFunc(around, branch.recovers):
+		s.Purpose = Frees
 	}
+}
+
+func (s *Step) hold(test *Step, around []branch) Hold {
+	isForeign := func(variable string) bool { return variable != "key" && variable != "id" && variable != "token" }
+	hasAlternative := func(b branch) bool { return b.attempts() && len(b.of.Body) == 1 && b.of.Else != nil }
+	volatile := s.Part.Kind.Volatile
+	switch {
+	case !s.storesValue() || s.Place.Key == "":
+		return NoHold
+	case slices.ContainsFunc(s.Variables, isForeign): // it stores what it has read, and not the request's own value
+		return NoHold
+	case s.Access == parts.Overwrites && volatile && !s.Signed(): // it fills a cache
+		return NoHold
+	case s.Access == parts.Overwrites:
+		return Replaceable
+	case volatile && slices.ContainsFunc(around, branch.attempts): // a lock that the handler can do without
+		return NoHold
+	case test != nil || slices.ContainsFunc(around, hasAlternative):
+		return IfGranted
+	}
+	return Exclusive
+}
+
+func purposeOfRead(test *Step) Purpose {
+	switch {
+	case test == nil:
+		return Finds
+	case test.Verb == design.Missing && slices.ContainsFunc(test.Else, isFail):
+		return Checks
+	case slices.ContainsFunc(test.calls(), changesLastingData):
+		return 0
+	}
+	return Finds
+}
+
+func (s *Step) storesValue() bool { return s.Access == parts.Overwrites || s.Access == parts.Claims }
+
+// clearsValue reports whether a call deletes, or updates a row to a value that names no request.
+func (s *Step) clearsValue() bool {
+	return s.Access == parts.Deletes || s.use.Updates && s.storesValue() && !s.Signed()
 }
 
 func isFail(s *Step) bool { return s.Verb == design.Fail }
@@ -162,32 +210,4 @@ func (s *Step) keyTemplate() string {
 		return ""
 	}
 	return key
-}
-
-// add follows a step. always says that each confirmed request gets there, and keyed that $key is still the visitor's.
-func (r *Reach) add(s *Step, always, keyed bool, consumers []*Step) {
-	switch s.Verb {
-	case design.Ask:
-		r.add(s.Service.Route(s.Route.Value), always, keyed, consumers)
-	case design.Call:
-		known := slices.Contains(r.Calls, s)
-		if !known {
-			r.Calls = append(r.Calls, s)
-		}
-		if always && keyed && s.Holds && !s.Checked && !slices.Contains(r.Required, s) {
-			r.Required = append(r.Required, s)
-		}
-		for _, sub := range s.Part.Subscriptions {
-			if !known && !slices.Contains(consumers, sub.Handler) {
-				r.add(sub.Handler, always, keyed && s.Place.Key == "$key", append(slices.Clip(consumers), sub.Handler))
-			}
-		}
-	}
-	conditional := s.Verb == design.Missing || s.Verb == design.Above || s.Verb == design.Each
-	for _, inner := range s.Body {
-		r.add(inner, always && !conditional, keyed, consumers)
-	}
-	for _, inner := range s.Else {
-		r.add(inner, false, keyed, consumers)
-	}
 }

@@ -1,5 +1,21 @@
 // Package plan turns a design into machines. It resolves names, checks commands against the engines, and gives each node of each part a
 // seat on a machine. A plan does not change during a run.
+//
+// There are two kinds of IDs. The simulator sees a [Machine]: it is what crashes, and what a partition separates. An engine sees its
+// own nodes, numbered as if it ran alone. A [Seat] ties such a node to its machine. With `part db replication server=2` and a
+// service api that has instances=2 and pool=2, and calls db:
+//
+//	machine  seats
+//	api.1    db's clients c1 and c2
+//	api.2    db's clients c3 and c4
+//	db.n1    db's server n1
+//	db.n2    db's server n2
+//
+// So a crash of api.2 takes two of the database's clients with it. Seats that share a machine each have a scope, a prefix that
+// keeps their timers, disk keys and messages apart.
+//
+// Each statement becomes a [Step], with what can be known before a run: which parts it can reach, what a call means for the request's
+// key ([KeyUse]), and which calls each route of the visitors leads to ([Reach]). The audit and package findings depend on these.
 package plan
 
 import (
@@ -110,7 +126,6 @@ type Step struct {
 	Decided bool   // the innermost condition around it is a missing or an above, and not a try's else
 
 	following []*Step // the rest of its block
-	guardsKey bool    // Call: it is a read, and the handler fails if it finds something
 
 	use      parts.Use // Call
 	form     any       // Call: the command's defaults

@@ -16,7 +16,7 @@ func (p *Plan) traceReads() {
 		}
 		for _, next := range s.onMiss {
 			for _, call := range next.calls() {
-				if call.Finds {
+				if call.Purpose == Finds {
 					s.Fallbacks = append(s.Fallbacks, call.Place)
 				}
 			}
@@ -24,9 +24,9 @@ func (p *Plan) traceReads() {
 	}
 	for _, reader := range routes {
 		for _, read := range reader.Reach.Calls {
-			signs := func(s *Step) bool { return s.Holds && s.Signed && s.Place == read.Place }
+			signs := func(s *Step) bool { return s.Holds() && s.Signed() && s.Place == read.Place }
 			writes := func(route *Step) bool { return route != reader && slices.ContainsFunc(route.Reach.Calls, signs) }
-			if read.Finds && slices.ContainsFunc(routes, writes) && !slices.Contains(reader.Reach.Watched, read.Place) {
+			if read.Purpose == Finds && slices.ContainsFunc(routes, writes) && !slices.Contains(reader.Reach.Watched, read.Place) {
 				reader.Reach.Watched = append(reader.Reach.Watched, read.Place)
 			}
 		}
