@@ -32,6 +32,32 @@ type (
 )
 
 // Language returns the protocol that stands for all systems. It has no roles: scenario.Parse compiles a text's declarations with it.
+//
+// The result is an ordinary [engine.Protocol], so the simulator, the player and the rooms run a system as they run Raft. The
+// package's example has these declarations:
+//
+//	system seed=1
+//	part db replication server=2
+//	visitors people
+//	  on order
+//	    ask api order
+//	service api
+//	  on order
+//	    call db put key=$id value=book
+//
+// They pass through five packages:
+//
+//  1. internal/design parses the lines into a tree of statements. It knows no engine.
+//  2. internal/plan resolves the names. It finds the engine "replication" in internal/parts, checks the put against the
+//     commands of that engine's client, and lays out four machines: people.1, api.1, db.n1 and db.n2. The database's clients
+//     get seats on api.1.
+//  3. This package declares the protocol: a role for each service and each role of a part's servers, the parts' invariants and
+//     goals with "db." before their names, and the system's own goals, audit and stage.
+//  4. During a run, each machine is a node of internal/machine. db.n1 passes its inputs to the engine's server. api.1
+//     interprets its handler, and gives the put to one of its clients.
+//  5. internal/findings judges what the machines have seen of each request, for goals such as double-booked.
+//
+// Three packages build on this: inspect explains a run, edit rewrites a text for the canvas, and exercise grades a design.
 func Language() *engine.Protocol {
 	return &engine.Protocol{Name: scenario.System, Title: "A system of real engines",
 		About: "Services call Envoy, Hystrix, Kafka, Cassandra and other engines, which run unmodified and keep checking their own invariants. " +

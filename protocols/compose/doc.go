@@ -1,4 +1,5 @@
-// Package compose builds one protocol out of several engines, as the declarations in a scenario say. README.md describes the language.
+// Package compose builds one protocol out of several engines, as the declarations in a scenario say.
+// web/docs/users/systems.md describes the language.
 //
 // A part is a cluster of an existing engine, with its own node IDs, settings, invariants and goals. A service is a group of machines that
 // run handlers, and visitors are a service at which requests start. Each machine is one node of the simulator, and hosts unmodified nodes
@@ -7,6 +8,6 @@
 //	script, err := scenario.Parse(text, compose.Lookup(nil))
 //
 // Each file scenarios/NAME.txt is the built-in scenario system/NAME. The site groups them as in scenarios/contents, and
-// lists those that it doesn't name last. A new kind of part describes its writes with a Trail (internal/parts/trail.go),
-// so that a request can be followed through it.
+// lists those that it doesn't name last. The documentation of the function Language follows a text through the packages
+// that make a run of it.
 package compose

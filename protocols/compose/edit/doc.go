@@ -1,6 +1,12 @@
 // Package edit is the model behind the canvas at /design. [Describe] says what a system's text contains and what can be done to it, and
 // [Apply] does one of those things. The text is the only state.
 //
+// Both parse the text anew. Describe lists each possible connection as an [Offer], whose gesture the page sends back when the reader
+// picks it. Apply makes the same list, lets that offer insert its lines, and then updates the lines that depend on them, such as
+// the audit's. For example, "connect api db write" adds `call db put key=$id value=$id` to a handler of api, if db is a part with
+// the engine replication and the load has no keys. The next Describe recognizes that line, and titles its arrow "api writes each
+// request to db". One table, in patterns.go, has both the line and the words.
+//
 // A gesture is one line of words:
 //
 //	add KIND [at=X,Y]                          a service, job, clients or note, or a part with that engine

@@ -1,11 +1,19 @@
 // Package exercise grades system designs. An exercise fixes the visitors, the load, the audit, the prices and the minimum work, and the
-// learner declares parts and services. A grade is a series of runs whose faults are derived from the design. README.md describes
-// the method.
+// learner declares parts and services. A grade is a series of runs whose faults are derived from the design.
+// web/docs/users/writing-exercises.md describes the method.
 //
 //	submission, err := exercise.Find("checkout").Submit(text, exercise.DefaultSeed)
 //	for i := range submission.Runs() {
 //		result := submission.Run(i)
 //	}
+//
+// Designs differ, so no fixed scenario can test them. [Exercise.Submit] first traces the flow: the services, parts and writes that
+// the visitors' requests can reach. From that it writes the audit's handler, and lists the trials. A trial is one run, with its load,
+// its faults and the targets that apply to it. A driver plays it, choosing victims as it goes, such as a part's current leader, and
+// records what it did as scenario lines, so that the learner can replay the run.
+//
+// For example, a checkout whose api writes to a replicated database db gets, among others, the trials "No faults", "An instance of
+// api crashes", "The database is down for 10 s" and "db’s leader is cut off, then crashes". Adding a queue adds a failover of the queue.
 package exercise
 
 import (

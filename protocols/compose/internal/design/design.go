@@ -1,5 +1,18 @@
 // Package design reads the declarations of a system: its parts, and the services and visitors that use them. It knows the grammar, and
-// nothing about engines. Package compose checks what the names refer to.
+// nothing about engines. Package plan checks what the names refer to.
+//
+// Indentation makes the tree. A handler and each line inside it are a [Statement], whose [Verb] says which of its fields are set:
+//
+//	service api instances=2        a Service
+//	  on read                      Verb On, Target "read", and a Body of two statements
+//	    call cache get key=$key    Verb Call, Target "cache", Command "get key=$key"
+//	    missing                    Verb Missing, with a Body and an Else
+//	      call db get key=$key
+//	    else
+//	      work 1ms
+//
+// A command stays a list of words, since only its engine can say what they mean. Statements keep their lines and words their
+// columns, so that later errors can point into the text, and package edit can change single lines of it.
 package design
 
 import (

@@ -1,5 +1,18 @@
 // Package findings judges a system's run by route and by key, from the evidence that its processes keep. It needs no trace, so goals,
 // the canvas and the command line all get the same answer.
+//
+// The audit only asks whether something is stored for a request. That misses harm between requests, which this package finds by
+// joining the visitors' outcomes with the services' writes and reads. Its terms:
+//
+//   - A slot is one key in one table of one part.
+//   - A hold is a confirmed request's right to a slot, which it has written or should have: see [plan.Hold].
+//   - A release is a write that frees a slot, such as a delete.
+//   - A sighting is another value that an audit has read under a request's key.
+//
+// For example, o1 and o2 book the same key. Each checks that it is free, and then writes its own ID there. Both pass the check, and
+// both are confirmed. [Run.SharedKeys] finds two holds on one slot with no release between them. The check makes them exclusive, so
+// that is a double booking; without the check it could be an update. [Run.Writes] finds confirmed writes that were not stored, and
+// [Run.StaleReads] finds reads that missed a write which was confirmed before they began.
 package findings
 
 import (

@@ -1,6 +1,22 @@
 // Package machine has the nodes of a system. A Server hosts one node of a part. A Process is an instance of a service: it runs handlers,
 // and hosts the clients, consumers and circuit breakers that they use. The hosted nodes, or guests, are the engines' own and know nothing
 // of this: only the addresses of their messages are translated.
+//
+// A process interprets the plan's steps. One run of a handler is a task, which has the variables, and each statement in progress is
+// a frame. A node can't block, so a statement that waits leaves its frame in the process's state, and a later input finishes it:
+//
+//	on order                    a request arrives, and starts a task
+//	  timeout 1s                a frame, with a timer
+//	    call db put key=$id     a frame inside that one; a guest, the database's client, gets the command
+//
+// When the client returns, the call's frame finishes, then the timeout's, and then the task responds. If the timer fires first, both
+// frames are discarded and the task fails, but the put may still take effect. Tasks and frames are plain data, so the simulator can
+// copy a process in the middle of a handler.
+//
+// Visitors are a process too, and they run the audit. If work may still be in progress, it first surveys the machines: it asks
+// each which jobs it holds, in rounds, until the requests have drained or its time is up. Then it runs the handler `on audit` for
+// each request, and keeps a [Verdict] for those that are lost, duplicated or otherwise wrong. Apart from that, each process notes
+// what it sees of each request, as [Evidence] for package findings.
 package machine
 
 import (

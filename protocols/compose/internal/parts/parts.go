@@ -1,5 +1,17 @@
 // Package parts lists the engines that can be parts of a system, and says how services use each. It is the only code in compose that
 // imports an engine.
+//
+// An engine is written to run alone, with clients of its own. Its [Kind] adapts it: it says which roles move into a service's
+// process, and translates their commands and results into the few things that a handler understands. For
+// `call cache get key=$key`, Memcached's kind says:
+//
+//   - Client: a node of the role "client" takes the command.
+//   - [Kind.AccessOf]: a get [Looks] at its key, and changes nothing.
+//   - Read: the reply's value becomes $it, and a miss leaves $it empty.
+//   - Volatile: what a handler stores there may be forgotten, so it is no lasting effect.
+//
+// A queue also has a Consumer, whose jobs start a handler. A proxy or a circuit breaker has a [Gate] instead of a Client. A new
+// kind goes into [All], and describes its writes with a [Trail], so that a request can be followed through it.
 package parts
 
 import (
