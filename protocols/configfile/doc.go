@@ -1,5 +1,5 @@
 // Package configfile reads the configuration files of real systems, and translates the keys that an engine models into settings of a
-// cluster line. docs/configuration.md lists the formats and the keys.
+// cluster line. web/docs/users/configuration.md lists the formats and the keys.
 //
 // [Detect] picks a protocol for some files, and [Read] reports on each of their lines. [Report.Changes] goes the other way, from a
 // sandbox's fix to the lines to edit, and [Edit] makes those edits.

@@ -16,8 +16,8 @@ func Unless[P any](setting func(params P) string) Guarantee {
 }
 
 // An Audit measures harm to clients' data, whether or not the parameters guarantee that there is none. A nil function means
-// "not measured", which is never shown as zero. docs/analysis.md defines the five kinds, and package copies/keyed derives the audit of
-// a key-value store.
+// "not measured", which is never shown as zero. web/docs/users/analysis.md defines the five kinds, and package kit/keyed derives the
+// audit of a key-value store.
 //
 // Each function gets the state of all nodes, with the disks of those that are down, and all client operations so far in the order of
 // their calls. It changes neither. It may be called after every event, so it should take time linear in their size.

@@ -1,4 +1,5 @@
-// Command realtest runs scenarios on real servers and compares the results with the simulator's. README.md explains how to use it.
+// Command realtest runs scenarios on real servers and compares the results with the simulator's.
+// web/docs/contributors/real-programs.md explains how to use it.
 package main
 
 import (

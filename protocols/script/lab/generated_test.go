@@ -25,7 +25,7 @@ func grade(t *testing.T, checks, submission, secret string) (*lab.Lab, *lab.Grad
 	return l, g
 }
 
-// example returns the checks that README.md shows.
+// example returns the checks that web/docs/users/writing-labs.md shows.
 func example(t *testing.T) string {
 	return regexp.MustCompile("(?s)```python\n(.*?)```").FindStringSubmatch(read(t, "../../../../web/docs/users/writing-labs.md"))[1]
 }

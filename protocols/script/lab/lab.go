@@ -1,4 +1,4 @@
-// Package lab grades a program against the checks of a lab. README.md describes their format.
+// Package lab grades a program against the checks of a lab. web/docs/users/writing-labs.md describes their format.
 //
 // The teacher's code is compiled as a separate module, so a submission can't redefine what it uses. The package does not import the
 // evaluator; the lookup function brings it.

@@ -1,6 +1,6 @@
 // Command bench runs the benchmarks and prints each result beside its goal. It exits with 1 if a ratio or a count has
 // regressed from its recorded baseline, if a required goal is missed, or if a result could not be measured.
-// README.md has the rules.
+// web/docs/contributors/benchmarks.md has the rules.
 //
 // Run it from the root of the repository, after `make build`.
 package main

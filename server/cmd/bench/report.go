@@ -10,7 +10,7 @@ import (
 	"unicode/utf8"
 )
 
-// printReport prints the rows as a Markdown table, with missed goals in bold as in README.md.
+// printReport prints the rows as a Markdown table, with missed goals in bold as in benchmarks.md.
 func printReport(w io.Writer, rows []row) {
 	table := [][]string{{"Measurement", "Result", "Goal", "Baseline", "Status"}}
 	for _, r := range rows {

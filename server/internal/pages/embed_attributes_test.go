@@ -30,7 +30,7 @@ func TestEveryListOfAttributesAgreesWithTheElement(t *testing.T) {
 	}
 	for list, got := range map[string][]string{
 		"english_embed.go": onSite,
-		"EMBEDDING.md":     namesIn(t, "../../../web/docs/users/embedding.md", table, tableRow),
+		"embedding.md":     namesIn(t, "../../../web/docs/users/embedding.md", table, tableRow),
 		"the npm README":   namesIn(t, "../../cmd/assets/npm/README.md", table, tableRow),
 		"quorumlab.d.ts":   namesIn(t, "../../cmd/assets/npm/quorumlab.d.ts", `(?s)QuorumLabAttributes \{.*?\n\}`, `([a-z-]+)"?\?:`),
 	} {

@@ -23,7 +23,7 @@ func codeBlock(t *testing.T, heading, language string) string {
 	_, block, _ := strings.Cut(section, "\n```"+language+"\n")
 	block, _, ok := strings.Cut(block, "\n```\n")
 	if !ok {
-		t.Fatalf("HOSTING.md has no %s block under %q", language, heading)
+		t.Fatalf("hosting.md has no %s block under %q", language, heading)
 	}
 	return block + "\n"
 }
@@ -34,7 +34,7 @@ func substitute(t *testing.T, text string, pairs ...string) string {
 	t.Helper()
 	for i := 0; i < len(pairs); i += 2 {
 		if !strings.Contains(text, pairs[i]) {
-			t.Fatalf("expected %q in this part of HOSTING.md:\n%s", pairs[i], text)
+			t.Fatalf("expected %q in this part of hosting.md:\n%s", pairs[i], text)
 		}
 	}
 	return strings.NewReplacer(pairs...).Replace(text)

@@ -14,7 +14,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-// policy is what EMBEDDING.md of web says that a page's Content-Security-Policy needs for the element, of the site that is tested.
+// policy is what web/docs/users/embedding.md says that a page's Content-Security-Policy needs for the element, of the site that is tested.
 func policy(t testing.TB) string {
 	t.Helper()
 	readme, err := os.ReadFile("../../docs/users/embedding.md")
@@ -26,7 +26,7 @@ func policy(t testing.TB) string {
 			return strings.ReplaceAll(strings.TrimSpace(line), "https://quorumlab.example", site)
 		}
 	}
-	t.Fatal("EMBEDDING.md says no policy for the element")
+	t.Fatal("embedding.md says no policy for the element")
 	return ""
 }
 

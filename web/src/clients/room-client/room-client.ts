@@ -1,4 +1,4 @@
-// A room without a figure or a page: its replica, and the commands that need nothing else. Room in room/model.ts documents
+// A room without a figure or a page: its replica, and the commands that need nothing else. Room in model.ts documents
 // the members. Run pages (Core) and tables (TableRoom) extend it, and tests use it as it is.
 
 import type { At } from "../../base/bridge/schema";
