@@ -1,8 +1,11 @@
-// Package script runs protocols that are written in a subset of Python. README.md is the language reference.
+// Package script runs protocols that are written in a subset of Python. web/docs/users/python.md is the language reference.
 //
 // A text holds a program, a line ====, and a scenario. To run one, give the scenario parser a lookup function that knows the language:
 //
 //	s, err := scenario.Parse(text, script.Lookup(nil))
+//
+// Under internal/, python parses the program, and program reads the protocol's roles and messages from its syntax tree. In a run,
+// host makes a node of each instance of a class, interp evaluates its handlers, and meter charges their work to a budget.
 //
 // The program's protocol, s.Cluster.Protocol, works wherever a Go engine does: in runs, searches and enginetest.Run. A process that
 // must not evaluate programs uses package declare instead.

@@ -1,4 +1,15 @@
 // Package answer gives programs what the page shows at the end of a run: the counters, the verdict, and the steps that led to it.
+//
+// It is the public face of wasm/internal/explain, whose packages work in small budgets so that a page stays responsive. Here each
+// call runs to its end, and returns plain data that can be encoded as JSON. [Of] tells one run, which has already happened:
+//
+//	script, err := scenario.Parse(text, lookup)
+//	result, err := scenario.Run(script)
+//	card := answer.Of(script, result.Branches[0])
+//
+// If Kafka has lost an acknowledged record in that run, the card's Verdict is "broken", and its Why has the faults that the loss
+// needs, but not the others. [WithFix] also reruns the faults with other settings, in search of one that prevents the loss.
+// [Incidents] takes only a script's cluster, tries each fault that the protocol's sandbox offers on it, and returns a row for each.
 package answer
 
 import (

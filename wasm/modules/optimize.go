@@ -24,6 +24,18 @@ func WhyPlain(module []byte) string {
 }
 
 // Optimize makes the module in file, which Go has just linked, faster and smaller. [Build], [BuildAll] and [BuildOwn] call it.
+//
+// Readers download the modules, which is why most of this package is about their size. For example, Build("", "raft", "raft.wasm")
+// compiles wasm/cmd/raft, with inlining only where the module spends its time, and with two small packages in place of the protobuf
+// runtimes (protobuf.go). Optimize then rewrites the linked file in three passes:
+//
+//  1. Package direct turns Go's indirect jumps into branches.
+//  2. What only stack traces need, such as line numbers, is cleared (lines.go), and the data segments become one (image.go).
+//  3. The runtime's function tables are stored as differences, which compress better, and a new start function restores them
+//     (deltas.go).
+//
+// Each pass depends on the layout of Go's output, and is left out for a toolchain that it doesn't know. The module is then larger
+// or slower, but computes the same runs: see [WhyPlain].
 func Optimize(file string) error {
 	module, err := os.ReadFile(file)
 	if err != nil {

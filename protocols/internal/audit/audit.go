@@ -1,4 +1,10 @@
 // Package audit has the parts of an [engine.Audit] that key-value stores and message brokers share.
+//
+// An audit compares what clients were told with what the cluster has. The engine says what each operation means and what its nodes
+// hold, and this package does the counting. Operations are matched with effects by name, and several may share a name.
+//
+// For example, clients send the message "a" twice, and both sends are acknowledged. If the brokers and consumers have one copy of it,
+// [LostMessages] reports the second send. If it has been processed three times, [Duplicates] reports the first.
 package audit
 
 import (

@@ -1,4 +1,12 @@
 // Package commitstage is the page that two-phase and three-phase commit share: the stage, the answer and the incidents.
+//
+// The stage is the picture of a run, the answer is its counters and verdict, and the incidents are the faults that its sandbox offers.
+// An engine takes them from its [Protocol], as in TwoPhase.Answer. The stage and the answer rebuild the transactions from a snapshot:
+// from the Prepare and Vote messages of its past, the coordinator's [Progress] and the participants' accounts. Why a node decided
+// is not in any of these, so it says that in the step itself, with [Assumed], [Guessed] or [Informed].
+//
+// A commit protocol's weak moments last only as long as one message. So an incident waits for its phase: for example,
+// At([AfterVotes], …) crashes the coordinator when all participants have voted yes, and it has received none of the votes.
 package commitstage
 
 import (

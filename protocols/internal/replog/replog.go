@@ -1,5 +1,16 @@
 // Package replog has the stage, the answer and the incidents that the replicated logs share: etcd's Raft, the minimal Raft and
 // Multi-Paxos. An engine describes its servers as a [Log] each.
+//
+// The stage is the picture of a run, the answer is its counters and verdict, and the incidents are the faults that its sandbox offers.
+// This package knows no engine's types. An engine fills in an [Engine] with its terms and with functions that read its nodes, and
+// takes the two methods for its protocol:
+//
+//	log := &replog.Engine{Words: replog.Raft(), Log: describeLog, Write: describeWrite, …}
+//	engine.Protocol{Stage: log.Stage, Answer: log.Answer, …}
+//
+// The same code then says "term" and "committed" for Raft, and "ballot" and "chosen" for Multi-Paxos. What a later state doesn't show,
+// a server reports in the step in which it happens. For example, a deposed leader calls [Discarded] when it replaces a conflicting
+// entry, since its log will have no trace of that entry.
 package replog
 
 import (

@@ -15,5 +15,9 @@
 // choice in a smallest subset that still violates an invariant, for each one that was violated. Any other unsafe choice was lucky. A
 // safe choice is never blamed, even if the violation needed it.
 //
+// For example, in two-phase commit a participant that has voted yes times out, and its player aborts alone, which is unsafe. If the
+// coordinator's player commits, which is safe after all have voted yes, the outcomes disagree. A replay with the abort as its only
+// unsafe choice still violates the invariant, so the abort is blamed. Had the coordinator aborted too, it would have been lucky.
+//
 // The debrief also has the round as an ordinary scenario, in which each choice is a decide action.
 package roleplay

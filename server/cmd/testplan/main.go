@@ -1,6 +1,17 @@
 // Command testplan runs the tests in two halves: make test runs a core and whatever the changed files select, and make test-all
 // runs the rest. The selection is the table in table.go, and web/docs/contributors/testing.md is the manual.
 //
+// The table has suites, which are named sets of slow tests, and rules, which map paths to suites. A test that no suite lists
+// always runs. Each file that differs from the base revision selects its own package's tests, and the suites of the first rule
+// that matches its path. A path without a rule selects everything. A rule can also narrow a suite to the subtests about some
+// protocols or lessons.
+//
+// For example, a change to protocols/models/kafka/params.go selects that package's tests, and narrows the suites "engines",
+// "lessons" and a few others to the engines that use the file, and to the lessons with their figures. The flag -n prints the plan.
+//
+// The selection becomes a -run pattern for each package. The other half gives the same pattern to -skip, so the two halves together
+// cover every test.
+//
 // It imports only the standard library, so that it compiles quickly in a fresh clone.
 package main
 

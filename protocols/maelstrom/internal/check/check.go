@@ -1,4 +1,15 @@
 // Package check decides whether a run satisfies its workload, and cites the messages at fault.
+//
+// A check has two stages. The verdict comes from the clients' operations, by the workload's rule. An operation that timed out has
+// an unknown outcome, so the rule must allow it to have taken effect, or not. Then, for a failure, the explanation searches the
+// messages between nodes and services for a known cause, such as a stale read or state that a kill erased. It adds citations and
+// a hint, and never changes the verdict. Most files of this package recognize one such cause.
+//
+// For example, in g-counter the additions 2 and 3 are acknowledged, and an addition of 4 times out. A final read may return 5 or 9.
+// If it returns 3, [Run] reports a "wrong counter", and cites that response. If the messages show that one node's write to a
+// key-value service replaced another's, the finding cites those too.
+//
+// A run in which nothing could have gone wrong doesn't pass: without any acknowledged addition, the finding is [trace.NotChecked].
 package check
 
 import (

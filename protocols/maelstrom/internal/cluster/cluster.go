@@ -1,6 +1,18 @@
 // Package cluster runs one test of Maelstrom nodes: their network, services, clients and faults.
 //
 // One event loop serves virtual and real time. They differ only in how it waits, and in how it reaches a node.
+//
+// In virtual time the clock jumps to the next event. In real time the loop waits for that event, or for output from a process.
+// A run has three phases, each of which schedules the next. For example, with the workload broadcast, partitions and a time limit
+// of 20 s:
+//
+//  1. Setup: the nodes start, and each must answer init and then topology.
+//  2. Workload: for 20 s, idle clients send broadcast and read requests at random intervals. Meanwhile a nemesis, as Jepsen calls
+//     a source of faults, alternately partitions the nodes and heals the network.
+//  3. Final reads: the faults end, and after 10 quiet seconds each client reads once more.
+//
+// The result is a [trace.Run] with every step, message and operation. This package stops a run whose node misbehaves, as by writing a
+// line that is no message, but it is package check that judges the responses.
 package cluster
 
 import (

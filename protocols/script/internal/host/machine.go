@@ -1,5 +1,17 @@
 // Package host runs a program's classes as nodes of the simulator. It provides self and the functions that handlers call, and turns
 // invariants, goals and class Spec into the simulator's checks.
+//
+// The simulator copies and hashes nodes, which it can't do with an interpreter's objects. So between steps a node is only bytes: its
+// fields, encoded by package value. For a step it borrows a machine, which is an interpreter that has run the program's top level
+// and keeps nothing between calls. For example, the message "add" arrives for this handler:
+//
+//	def on_add(self, sender, n):
+//	    self.total += n
+//	    send(sender, "sum", self.total)
+//
+// self decodes total when the handler first reads it, and send becomes an effect in the step's [engine.Out]. After the handler, the
+// fields are encoded into a new state. If total is in the class's list durable, it is written to the simulated disk too. If the
+// handler fails, the node keeps its old state, and the error names the line.
 package host
 
 import (

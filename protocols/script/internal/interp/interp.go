@@ -9,6 +9,11 @@
 // Inside the package an error is a panic with a *python.Error, which every
 // exported method recovers. A try statement recovers only those that are Python's
 // exceptions; see [Interpreter.fail].
+//
+// For example, Starlark's own operator never sees "ab" * n. Package meter has
+// rewritten the expression as $*["ab"][n], which calls this package. That charges
+// for the length of the result first, so a huge n ends in an error instead of
+// exhausting memory.
 package interp
 
 import (

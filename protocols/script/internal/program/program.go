@@ -1,5 +1,17 @@
 // Package program reads a protocol's declaration from the syntax tree of a Python program. It evaluates nothing and does not import the
 // evaluator, so a server can use it on programs from strangers.
+//
+// A protocol must list its roles, messages, timers and commands before it runs, so that a scenario can be checked against them. Here
+// they come from names and signatures:
+//
+//	class Client:                         a role
+//	    count = 2                         with two nodes by default
+//	    def do_claim(self, name="ada"):   the command claim, with the field name
+//	    def on_owner(self, sender, who):  the message owner
+//	    def timer_give_up(self):          the timer give_up
+//
+// [Declare] returns the [engine.Protocol] that says so. Its nodes, invariants and goals come from a [Runtime], which package host
+// implements.
 package program
 
 import (

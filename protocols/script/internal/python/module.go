@@ -9,6 +9,11 @@
 // starts with "$" so that no program can refer to it. The tree also keeps the
 // operators ** and **= (both as [syntax.STARSTAR]), which Starlark's compiler
 // lacks: it must go through package meter before it is compiled.
+//
+// For example, Starlark has neither set literals nor the operator is:
+//
+//	{a, b}    becomes    $set([a, b])
+//	x is y    becomes    $is(x, y)
 package python
 
 import (

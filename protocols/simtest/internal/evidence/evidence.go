@@ -1,6 +1,13 @@
 // Package evidence adds up what the runs of a test exercised, and says when a pass would prove nothing.
 //
 // Its rules look at all seeds together, so that one whose faults block everything doesn't fail a good test.
+//
+// A test can pass because it never reached the code that it is about. [Totals.Add] takes the recording of each run that passed, and
+// [Totals.Gap] then looks for the most basic reason to distrust them: every TLS handshake failed, every response was an error, nothing
+// got through, a server never responded after a restart, the faults met no traffic, or no run reached a state in MustReach.
+//
+// For example, a test sends one request, waits for the response, and only then calls RandomFaults. Every seed passes. The [Gap] says
+// that none of the faults met any traffic, and advises keeping the clients busy. Without a gap, [Totals.Summary] says what was checked.
 package evidence
 
 import (

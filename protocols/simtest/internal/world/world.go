@@ -2,6 +2,17 @@
 //
 // It runs one task at a time, such as the arrival of a message, waits until every goroutine blocks, and then sends what they wrote.
 // Time is whatever package time says, so the caller provides the fake clock.
+//
+// For example, a client's goroutine writes a request to a connection in two calls of Write, and then blocks in Read:
+//
+//  1. Write only buffers the bytes. Once all goroutines are blocked, the step ends, and both writes leave as one segment.
+//  2. The link draws a latency, and the arrival becomes a task. If the link is cut, the segment is lost and retransmitted with
+//     backoff, as in TCP.
+//  3. At that time the task hands the bytes to the server's end of the connection. Its Read returns, and the server's goroutines
+//     run until they block. That is the next step.
+//
+// A step's segments leave in a fixed order, whichever goroutine ran first, and each random choice comes from the seed. A crash
+// can't end goroutines, so it fences them off instead: see [Process]. The [Recorder] writes each step as it happens.
 package world
 
 import (

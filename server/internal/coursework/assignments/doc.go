@@ -11,6 +11,10 @@
 // every receipt has its text, whenever a server stops and however many servers there are. If the disk loses a text, its receipt is
 // marked as damaged until the student hands the same text in again.
 //
+// For example, a student hands in a text before the deadline, and another after it. The record then has two receipts, one on time and
+// one late, each of which names its text by its SHA-256. A third text would replace the late one. But if the response to the first
+// was lost, and the browser repeats that request after the deadline, the text is the same, so it keeps its on-time receipt.
+//
 // Deleting an assignment or a student leaves a permanent marker in place of its first document. After its deletion date an assignment is
 // hidden, and package retention decides when it is purged.
 //

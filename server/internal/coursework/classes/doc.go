@@ -14,6 +14,10 @@
 // Work, answers and grades belong to rows, and are combined when they are read. A merge is therefore one write, which moves nothing and
 // can be undone. A student takes their ID from the row that the others were merged into. Their latest on-time submission counts.
 //
+// For example, Ben joins on his laptop and later on his phone, which makes two rows, R1 and R2. The teacher merges R2 into R1, and
+// the document merges records just that. Ben is now the student R1 on both devices, with the poll answers and the homework of both
+// rows. After unmerge, each row has its own again.
+//
 // A document is replaced only if it hasn't changed since it was read, so any number of servers can share a class. Deleting a student or
 // a class takes effect with its first write, and the sweep finishes what a crash interrupts.
 //

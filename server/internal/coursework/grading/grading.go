@@ -1,5 +1,18 @@
 // Package grading finds the submissions in a folder, a learning platform's download or an assignment's archive, grades each in a child
 // process, and writes the results.
+//
+// It is the command quorumlab grade. For example, a teacher downloads a lab's submissions from Canvas as a zip:
+//
+//  1. The names in it, such as perezana_1234_98765_echo-1.py, tell the platform and each file's student (platforms.go). Zips are
+//     read in place, within limits on their size, and links are never followed (archive.go).
+//  2. Of a student's files, one is chosen as the [Submission]. The choice never looks at grades, so handing in several versions gains
+//     nothing (choose.go).
+//  3. [Grader.All] starts a child process for each, which runs [Serve] and sends each check's result as soon as it has it. If a
+//     program exceeds a limit, its process is killed, and its [Grade] keeps the results so far and says why it stopped.
+//  4. [Grader.Report] makes the table of grades, and a file that replays each failure. An [Output] writes them without touching
+//     other files, and says what has changed since an earlier grading.
+//
+// Design exercises and lessons are graded in the same way, with other checks.
 package grading
 
 import (

@@ -1,4 +1,15 @@
 // Package faults groups a run's actions into faults and repairs, describes them, and says how to undo those that last.
+//
+// A scenario has single actions, but a reader thinks in whole faults: one partition may be several cut links. [Of] merges the
+// actions that belong together into a [Change], and pairs each repair with the faults that it ends:
+//
+//	at 1s cut n1 n2      change 0, a fault
+//	at 1s cut n1 n3      also change 0: the same kind of action at the same time
+//	at 2s crash n2       change 1, a fault
+//	at 3s restart n2     change 2, a repair that ends change 1
+//
+// At 4 s, [Run.Lasts] holds for change 0 alone. All actions of an incident, which is one of a sandbox's buttons, are one change too.
+// Package story reruns a run without whole changes, so it never blames half of a partition.
 package faults
 
 import (

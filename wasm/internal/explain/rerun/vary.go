@@ -1,4 +1,16 @@
 // Package rerun replays a run's faults with other settings, and searches for the setting that prevents its harm.
+//
+// [Vary] applies the original's actions at the same times to a cluster with other settings, and reports those that don't apply
+// there. A [Search] does that for one candidate [Fix] after another: first the injected bugs switched off, then the fixes that the
+// engine declares, and last the other choices of the sandbox's settings, which are guesses.
+//
+// One better run proves little, since any setting also changes the timing. So a candidate must help in the reader's own run, must
+// still help when that run goes on for longer, and must not relapse in shifted runs, whose faults come at other moments and with
+// other seeds. Switching a bug off needs no shifted runs, while for a guess the trouble must also show without it in one. A
+// candidate fails if it only evades the test, as by acknowledging nothing.
+//
+// For example, Kafka with acks=1 loses a record when its leader crashes. Its sandbox declares acks=all as a fix, so the search tries
+// that before any guess. If the same crash then loses nothing, and nor do the shifted ones, the end card offers it.
 package rerun
 
 import (

@@ -1,5 +1,16 @@
 // Package story divides a run into chapters, finds where harm first shows, and explains how the run ended.
 //
+// It reads a recorded run in four passes:
+//
+//  1. A scanner collects the events that could begin a chapter, such as faults and new leaders, and ranks them.
+//  2. The state at the end is examined for harm, such as lost writes, and for violations. These are the [Findings].
+//  3. For each kind of harm, a binary search over the recording finds its onset: the event at which it first shows.
+//  4. Reruns leave out some of the faults. The [Outcome] names those without which the run would tell another story.
+//
+// For example, a reader crashes and restarts a follower, and later isolates the leader and crashes it, which loses two writes. Each
+// fault can begin a chapter, and the chapter with the onset is labeled with the lost writes. If a rerun without the follower's crash
+// ends alike, the outcome leaves that crash out.
+//
 // A [Teller] works within a budget and keeps what it has found, so a long run is told over several calls. The result depends only on
 // the run, not on the budgets.
 package story

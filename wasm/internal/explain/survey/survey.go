@@ -2,6 +2,14 @@
 //
 // Each row comes with a scenario, and has the end card and the fix that the page shows for that scenario. The survey only chooses the
 // scenario: it tries an incident at several moments, runs each until its outcome has played out, and takes the worst.
+//
+// An incident is a fault or a repair that a sandbox offers as a button. The first row is a run without any, from which the survey
+// also picks the moments: the end of the warm-up, points within requests in flight, and an exposure, which is the instant at which
+// a node acknowledges an operation that has reached fewer nodes than usual. Each fault then gets a row. A repair is tried after the
+// faults, and gets a row of its own with one if it shows further harm or the cluster doesn't recover.
+//
+// For example, with asynchronous replication a crash of the leader loses nothing while the cluster is idle, but loses a write just
+// after acknowledging it. The [Row] shows the second run. Its Runs and Worst say how many moments were tried, and how many ended so.
 package survey
 
 import (
