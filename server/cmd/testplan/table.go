@@ -31,6 +31,7 @@ func rules() []rule {
 		// Pages whose examples are tested, and what only the core tests read
 		{paths: []string{"web/docs/users/hosting.md", "server/servertest/hostingtest"}, suites: []string{"hosting", "backup"}},
 		{paths: []string{"web/docs/users/simtest.md"}, suites: []string{"simtest"}},
+		{paths: []string{"web/docs/users/own-module.md"}, suites: []string{"own-module"}},
 		{paths: []string{"web/docs/users/python.md", "web/docs/users/writing-labs.md"}, suites: []string{"programs", "browser-labs"}},
 		{paths: []string{"web/docs/users/embedding.md"}, suites: []string{"browser-embedding"}},
 		{paths: []string{"README.md", "web/docs", "protocols/internal/layouttest", "server/cmd/bench", "server/cmd/cluster", "server/internal/program/completion", "server/cmd/testplan", "web/tests/shots"}},
@@ -64,7 +65,7 @@ func rules() []rule {
 		{paths: []string{"lessons", "server/lesson", "server/lesson/interview"}, suites: []string{"lessons", "site", "browser-lessons"}},
 
 		// The kernel, then the engines and the parts that they share
-		{paths: []string{"protocols/engine", "protocols/sim", "protocols/scenario", "protocols/all", "protocols/*.go"}, suites: kernel},
+		{paths: []string{"protocols/engine", "protocols/internal/typed", "protocols/sim", "protocols/scenario", "protocols/all", "protocols/*.go"}, suites: kernel},
 		{paths: []string{"protocols/search", "protocols/history", "protocols/play/challenge", "protocols/analysis/experiment", "protocols/analysis/causality", "protocols/analysis/cost", "protocols/analysis/tracing"}, suites: kernel},
 		{paths: []string{"protocols/enginetest", "protocols/kit/bank/banktest"}, suites: []string{"kernel", "engines"}},
 		{paths: []string{"protocols/analysis/export"}, suites: []string{"wasm", "wasm-bridge", "browser-links"}},
@@ -84,7 +85,7 @@ func rules() []rule {
 		{paths: []string{"server/internal/pages/embed*"}, suites: []string{"browser-embedding"}},
 		{paths: []string{"server/internal/pages", "server/internal/pages/home", "server/catalog", "server/internal/content/finder", "server/internal/content/evidence", "server/internal/content/glossary", "server/catalog/reference", "server/internal/pages/preview", "server/internal/pages/qr", "server/internal/build/accept", "server/internal/content/shelf"}, suites: []string{"site", "browser-pages"}},
 		{paths: []string{"server/app"}, suites: []string{"site", "hosting", "browser-pages", "browser-embedding", "browser-room-entry", "static-site"}},
-		{paths: []string{"server/cli"}, suites: []string{"browser-links"}},
+		{paths: []string{"server/cli"}, suites: []string{"browser-links", "own-module"}},
 
 		// Building and shipping
 		{paths: []string{"Makefile", ".gitignore", "server/assets", "server/cmd", "server/internal/build/devserver", "server/internal/build/livesite", "web/standin", "web/src/entry/reload.ts", "server/site", "server/internal/program", "server/internal/build/licenses"}, suites: []string{ifAffected, "release", "site", "hosting", "backup", "browser-pages"}},
@@ -105,7 +106,10 @@ func rules() []rule {
 	}
 }
 
-const browser = "web/tests/browsertest"
+const (
+	browser  = "web/tests/browsertest"
+	examples = "web/tests/exampletest"
+)
 
 // suites are the tests that do not always run.
 func suites() []suite {
@@ -156,7 +160,8 @@ func suites() []suite {
 		{name: "kernel", pkg: "protocols/all", tests: []string{"TestWhatIsFoundFromTheEndOfAnyScenarioIsPlayedByItsText"}},
 		{name: "kernel", pkg: "protocols/engine", tests: []string{"TestHalfOfTheDrawsDoNotExceedTheMedian"}},
 		{name: "kernel", pkg: "protocols/scenario", tests: []string{"TestNoTextRunsAway"}},
-		{name: "kernel", pkg: "protocols/search", tests: []string{"module_test.go"}},
+		{name: "kernel", pkg: examples, tests: []string{"engine_test.go"}},
+		{name: "own-module", pkg: examples, tests: []string{"engine_test.go"}},
 		{name: "kernel", pkg: "protocols/search/random"},
 
 		{name: "engines", pkg: eachEngine},
@@ -181,7 +186,8 @@ func suites() []suite {
 
 		{name: "programs", pkg: "wasm", tests: []string{"program_test.go"}},
 
-		{name: "simtest", pkg: "protocols/simtest", tests: []string{"badinput_test.go", "crash_test.go", "exact_test.go", "gap_test.go", "guide_test.go"}},
+		{name: "simtest", pkg: "protocols/simtest", tests: []string{"badinput_test.go", "crash_test.go", "exact_test.go", "gap_test.go"}},
+		{name: "simtest", pkg: examples, tests: []string{"simtest_test.go"}},
 		{name: "simtest", pkg: "server/internal/program/testmodule", tests: []string{"TestTheFirstTestPassesAndFindsABugThatItsCommentSuggests"}},
 
 		{name: "maelstrom", pkg: "protocols/maelstrom", tests: []string{"example_nodes_test.go"}},
