@@ -10,6 +10,7 @@ import (
 
 	"quorumlab/lessons"
 	"quorumlab/protocols/all"
+	"quorumlab/protocols/all/registry"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
 )
@@ -34,7 +35,7 @@ var (
 
 // handled reports whether some engine accepts the setting or says that it is not modeled. An empty value stands for any.
 func handled(key, value string) bool {
-	return slices.ContainsFunc(all.Protocols(), func(e all.Entry) bool {
+	return slices.ContainsFunc(all.Protocols(), func(e registry.Entry) bool {
 		p := e.Protocol
 		if fields, _ := engine.Describe(p.Params); engine.FieldIndex(fields, key) < 0 {
 			return p.NotModeled(key) != nil

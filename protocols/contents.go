@@ -14,13 +14,10 @@ type Group struct {
 	Beside map[string]string // what one of them is best held against: "saga/order-goes-on"
 }
 
-// Contents are a protocol's scenarios in groups, from the file scenarios/contents of its folder: a heading at the margin,
+// ContentsIn are a protocol's scenarios in groups, from the file scenarios/contents of its folder: a heading at the margin,
 // under it names that are indented, an empty line between groups. Behind a name and " | " may stand a scenario of any protocol,
 // "saga/order-goes-on", that is worth seeing beside it. Each scenario stands in one group, but for those in which a
 // known mistake is switched on: the page lists them apart. Nil for a protocol that has no such file.
-func Contents(protocol string) ([]Group, error) { return ContentsIn(Scenarios(protocol), protocol) }
-
-// ContentsIn are those of a protocol whose folder is anywhere.
 func ContentsIn(folder fs.FS, protocol string) ([]Group, error) {
 	text, err := fs.ReadFile(folder, "scenarios/contents")
 	if errors.Is(err, fs.ErrNotExist) {

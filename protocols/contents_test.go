@@ -7,7 +7,7 @@ import (
 )
 
 func TestContentsHaveAHeadingAndFilesThatExist(t *testing.T) {
-	groups, err := Contents("raft")
+	groups, err := ContentsIn(Scenarios("raft"), "raft")
 	if err != nil || len(groups) < 2 || groups[0].Title != "Leader election" || groups[0].Names[0] != "election" {
 		t.Fatalf("got %+v, %v", groups, err)
 	}
@@ -18,10 +18,10 @@ func TestContentsHaveAHeadingAndFilesThatExist(t *testing.T) {
 			}
 		}
 	}
-	if groups, err = Contents("twophase"); err != nil || groups[1].Names[4] != "order-blocked" || groups[1].Beside["order-blocked"] != "saga/order-goes-on" {
+	if groups, err = ContentsIn(Scenarios("twophase"), "twophase"); err != nil || groups[1].Names[4] != "order-blocked" || groups[1].Beside["order-blocked"] != "saga/order-goes-on" {
 		t.Errorf("beside another: got %+v, %v", groups, err)
 	}
-	if groups, err := Contents("mutex"); err != nil || groups != nil {
+	if groups, err := ContentsIn(Scenarios("mutex"), "mutex"); err != nil || groups != nil {
 		t.Errorf("mutex has no contents: got %+v, %v", groups, err)
 	}
 }

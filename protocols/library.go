@@ -31,11 +31,6 @@ func (l *Library) AddExperiments(protocol string, files fs.FS) error {
 // AddLessons takes in the figures of all lessons, the files */*.txt.
 func (l *Library) AddLessons(files fs.FS) error { return l.add("lesson", files, "*/*.txt") }
 
-// AddLesson takes in the figures of one.
-func (l *Library) AddLesson(id string, files fs.FS) error {
-	return l.add("lesson/"+id, files, id+"/*.txt")
-}
-
 func (l *Library) add(prefix string, files fs.FS, pattern string) error {
 	found, err := fs.Glob(files, pattern)
 	if err != nil {

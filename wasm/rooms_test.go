@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"quorumlab/protocols/all/core"
+	"quorumlab/protocols/all/registry"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/enginetest/testinput"
 	"quorumlab/protocols/play/roomlog"
@@ -22,7 +23,7 @@ import (
 // drawn for where the room stands, so that most count.
 func lesson(seed uint64, entries int) []string {
 	r := rand.New(rand.NewPCG(seed, 7))
-	room := roomlog.New(func(name string) *engine.Protocol { return core.Named(core.Protocols(), name) })
+	room := roomlog.New(func(name string) *engine.Protocol { return registry.Named(core.Protocols(), name) })
 	stamp := int64(1_700_000_000_000_000)
 	counts := map[int]int64{}
 	var log []string
@@ -131,7 +132,7 @@ func (f follower) follow(log []string, piece int, ahead int) (hashes []string) {
 
 func TestAllWhoFollowARoomHaveTheSameRunsNativelyAndAsWebAssembly(t *testing.T) {
 	wasm := start(t, "core")
-	native := bridge.New(core.Engines(core.Protocols()))
+	native := bridge.New(registry.Engines(core.Protocols()))
 	for seed := range uint64(3) {
 		log := lesson(seed, 300)
 		want := follower{t, native.Handle}.follow(log, len(log), 0)
@@ -184,7 +185,7 @@ func calm(entries int) string {
 func BenchmarkJoiningLate(b *testing.B) {
 	log, end := calm(5000), 0
 	for name, handle := range map[string]func([]byte) []byte{
-		"natively": bridge.New(core.Engines(core.Protocols())).Handle,
+		"natively": bridge.New(registry.Engines(core.Protocols())).Handle,
 		"wasm":     start(b, "core").Handle,
 	} {
 		f := follower{b, handle}

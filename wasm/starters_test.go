@@ -6,15 +6,15 @@ import (
 	"testing"
 
 	"quorumlab/protocols/all"
-	"quorumlab/protocols/all/core"
+	"quorumlab/protocols/all/registry"
 	"quorumlab/protocols/engine"
 	"quorumlab/wasm/modules"
 )
 
 // starterEntries returns a starter's protocols, as the full modules have them.
-func starterEntries(starter string) []core.Entry {
+func starterEntries(starter string) []registry.Entry {
 	names := modules.StarterProtocols(starter)
-	return slices.DeleteFunc(all.Protocols(), func(e core.Entry) bool { return !slices.Contains(names, e.Protocol.Name) })
+	return slices.DeleteFunc(all.Protocols(), func(e registry.Entry) bool { return !slices.Contains(names, e.Protocol.Name) })
 }
 
 func TestAStarterHasPartOfOneFullModule(t *testing.T) {

@@ -17,7 +17,7 @@ import (
 	"quorumlab/lessons"
 	"quorumlab/protocols"
 	"quorumlab/protocols/all"
-	"quorumlab/protocols/all/core"
+	"quorumlab/protocols/all/registry"
 	"quorumlab/protocols/analysis/export"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/enginetest/prereq"
@@ -95,7 +95,7 @@ func (m *module) Handle(request []byte) []byte {
 }
 
 // scenarios are all that are built in, by name.
-func scenarios(t *testing.T, entries []core.Entry) map[string]string {
+func scenarios(t *testing.T, entries []registry.Entry) map[string]string {
 	t.Helper()
 	var lib protocols.Library
 	for _, e := range entries {
@@ -106,7 +106,7 @@ func scenarios(t *testing.T, entries []core.Entry) map[string]string {
 	if err := lib.AddLessons(lessons.Files); err != nil {
 		t.Fatal(err)
 	}
-	lookup := func(name string) *engine.Protocol { return core.Named(entries, name) }
+	lookup := func(name string) *engine.Protocol { return registry.Named(entries, name) }
 	texts := map[string]string{}
 	for _, name := range lib.Names() {
 		text, _ := lib.Text(name)
@@ -174,13 +174,13 @@ func TestEachScenarioIsTheSameRunNativelyAndAsWebAssembly(t *testing.T) {
 			if m.Name == all.SystemRaftModule {
 				family, least = all.SystemModule, 2
 			}
-			texts := scenarios(t, slices.DeleteFunc(slices.Clone(m.Protocols), func(e core.Entry) bool { return e.Module != family }))
+			texts := scenarios(t, slices.DeleteFunc(slices.Clone(m.Protocols), func(e registry.Entry) bool { return e.Module != family }))
 			maps.DeleteFunc(texts, func(_, text string) bool { return all.ModuleFor(family, text) != m.Name })
 			if len(texts) < least {
 				t.Fatalf("expected more than %d scenarios", len(texts))
 			}
 			names := sampled(texts)
-			if core.Named(m.Protocols, "etcd") != nil { // its built-in scenarios take minutes to be busy enough for summaries
+			if registry.Named(m.Protocols, "etcd") != nil { // its built-in scenarios take minutes to be busy enough for summaries
 				names, texts["etcd/busy"] = append(names, "etcd/busy"), "cluster etcd\nrun 4s\nload c1 call every=5ms\nrun 2s\n"
 			}
 			compareWithNative(t, m, names, texts)
@@ -216,7 +216,7 @@ func sampled(texts map[string]string) []string {
 func compareWithNative(t *testing.T, m all.Holding, names []string, texts map[string]string) {
 	var wasm *module
 	owner := t // of the module's process, which outlives each subtest
-	native := bridge.New(core.Engines(m.Protocols)).WithMasses()
+	native := bridge.New(registry.Engines(m.Protocols)).WithMasses()
 	for _, name := range names {
 		passed := t.Run(name, func(t *testing.T) {
 			if wasm == nil {

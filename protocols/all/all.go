@@ -10,6 +10,7 @@ import (
 	"quorumlab/protocols/all/etcd"
 	"quorumlab/protocols/all/members"
 	"quorumlab/protocols/all/operations"
+	"quorumlab/protocols/all/registry"
 	"quorumlab/protocols/all/services"
 	"quorumlab/protocols/all/stores"
 	"quorumlab/protocols/all/systems"
@@ -20,23 +21,20 @@ import (
 // Module is the WebAssembly module of the protocols that need a large library.
 const Module = etcd.Module
 
-// An Entry is one protocol of the registry.
-type Entry = core.Entry
-
 // SystemModule is the WebAssembly module that runs systems: scenarios that compose several engines (see package compose).
 const SystemModule = "system"
 
-var system = Entry{Protocol: compose.Language(), Module: SystemModule}
+var system = registry.Entry{Protocol: compose.Language(), Module: SystemModule}
 
 // Protocols lists the protocols of core and then those of the other modules.
-func Protocols() []Entry {
-	return slices.DeleteFunc(Playable(), func(e Entry) bool { return e == system })
+func Protocols() []registry.Entry {
+	return slices.DeleteFunc(Playable(), func(e registry.Entry) bool { return e == system })
 }
 
 // Playable lists everything that has built-in scenarios: the protocols, and the entry that stands for all systems. That one has no roles,
 // and only serves to parse a system's text.
-func Playable() []Entry {
-	var all []Entry
+func Playable() []registry.Entry {
+	var all []registry.Entry
 	for _, m := range Modules() {
 		for _, e := range m.Protocols {
 			if e.Module == m.Name {
@@ -48,12 +46,12 @@ func Playable() []Entry {
 }
 
 // Protocol is the protocol of that name; nil when there is none. As the lookup function of scenario.Parse, it also accepts systems.
-func Protocol(name string) *engine.Protocol { return core.Named(Playable(), name) }
+func Protocol(name string) *engine.Protocol { return registry.Named(Playable(), name) }
 
 // A Holding is a WebAssembly module, wasm/NAME, and what it holds.
 type Holding struct {
 	Name      string
-	Protocols []Entry
+	Protocols []registry.Entry
 }
 
 // Modules lists the modules, one line each, in the order of their names, in which a build's hash runs over them. All that goes by
@@ -67,8 +65,8 @@ func Modules() []Holding {
 		{etcd.Module, append(core.Protocols(), etcd.Protocols()...)},
 		{services.Module, services.Protocols()},
 		{stores.Module, stores.Protocols()},
-		{SystemModule, []Entry{system}},
-		{SystemRaftModule, []Entry{system}},
+		{SystemModule, []registry.Entry{system}},
+		{SystemRaftModule, []registry.Entry{system}},
 		{systems.Module, systems.Protocols()},
 	}
 }
@@ -76,7 +74,7 @@ func Modules() []Holding {
 // Together tells whether one module has all of some protocols, by their names: a shared room has no more than one.
 func Together(names []string) bool {
 	return slices.ContainsFunc(Modules(), func(m Holding) bool {
-		return !slices.ContainsFunc(names, func(name string) bool { return core.Named(m.Protocols, name) == nil })
+		return !slices.ContainsFunc(names, func(name string) bool { return registry.Named(m.Protocols, name) == nil })
 	})
 }
 

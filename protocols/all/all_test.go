@@ -7,6 +7,7 @@ import (
 
 	"quorumlab/protocols"
 	"quorumlab/protocols/all/core"
+	"quorumlab/protocols/all/registry"
 )
 
 func TestEachProtocolOfEachModuleIsListedWithItsDeclarationAndItsScenarios(t *testing.T) {
@@ -17,7 +18,7 @@ func TestEachProtocolOfEachModuleIsListedWithItsDeclarationAndItsScenarios(t *te
 			if e.Module == m.Name {
 				own++
 			}
-			if core.Named(listed, e.Protocol.Name) != e.Protocol {
+			if registry.Named(listed, e.Protocol.Name) != e.Protocol {
 				t.Errorf("%s of the module %s is not in the registry", e.Protocol.Name, m.Name)
 			}
 		}
@@ -36,7 +37,7 @@ func TestEachProtocolOfEachModuleIsListedWithItsDeclarationAndItsScenarios(t *te
 }
 
 func TestEachProtocolIsInTheModuleThatItNames(t *testing.T) {
-	holds := make(map[string][]Entry)
+	holds := make(map[string][]registry.Entry)
 	var names []string
 	for _, m := range Modules() {
 		holds[m.Name], names = m.Protocols, append(names, m.Name)
@@ -46,7 +47,7 @@ func TestEachProtocolIsInTheModuleThatItNames(t *testing.T) {
 	}
 	families := Families()
 	for _, e := range Playable() {
-		if core.Named(holds[e.Module], e.Protocol.Name) == nil {
+		if registry.Named(holds[e.Module], e.Protocol.Name) == nil {
 			t.Errorf("%s is not in the module %s", e.Protocol.Name, e.Module)
 		}
 		if family, ok := families[e.Protocol.Name]; ok == (e.Module == core.Module) || ok && family != e.Module {

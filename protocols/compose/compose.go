@@ -15,22 +15,6 @@ import (
 	"quorumlab/protocols/scenario"
 )
 
-// The commands of visitors, and their results.
-type (
-	// Visit runs one of the visitors' handlers.
-	Visit = machine.Visit
-	// Audit waits for the requests of a route to drain, and reads each back.
-	Audit = machine.Audit
-	// Confirmed is the result of a Visit that succeeded.
-	Confirmed = machine.Confirmed
-	// Failed is the result of a command that did not.
-	Failed = machine.Failed
-	// Refused is the result of a Visit that a fail statement rejected with a reason.
-	Refused = machine.Refused
-	// Audited is the result of an Audit.
-	Audited = machine.Audited
-)
-
 // Language returns the protocol that stands for all systems. It has no roles: scenario.Parse compiles a text's declarations with it.
 //
 // The result is an ordinary [engine.Protocol], so the simulator, the player and the rooms run a system as they run Raft. The
@@ -133,7 +117,7 @@ func roles(p *plan.Plan) (roles []engine.Role) {
 			r.Name, r.Help, r.Commands = seat.Part.Name+"."+seat.Role.Name, seat.Role.Help, seat.Role.Commands
 			r.PageCache = seat.Part.Protocol.Assumes.PageCache
 		} else if r.Name, r.Help, r.PageCache = s.Name, "runs the service's handlers", true; s.Visitors {
-			r.Help, r.Outside, r.Commands = "a population of independent clients", true, []any{Visit{Keys: 1}, Audit{}}
+			r.Help, r.Outside, r.Commands = "a population of independent clients", true, []any{machine.Visit{Keys: 1}, machine.Audit{}}
 		}
 		if len(roles) == 0 || roles[len(roles)-1].Name != r.Name {
 			roles = append(roles, r)
@@ -148,9 +132,9 @@ func roles(p *plan.Plan) (roles []engine.Role) {
 func checkCommand(m *plan.Machine, command any) error {
 	var routes []string
 	switch c := command.(type) {
-	case Visit:
+	case machine.Visit:
 		routes = []string{c.Route, c.After}
-	case Audit:
+	case machine.Audit:
 		routes = []string{c.Of, cmp.Or(c.With, plan.AuditRoute)}
 	}
 	for _, route := range routes {
@@ -177,7 +161,7 @@ func declareTypes(c *engine.Protocol, p *plan.Plan) {
 	add(&c.Messages, machine.ServiceRequest{}, machine.ServiceResponse{}, machine.Proxied{}, engine.Closed{}, machine.Survey{}, machine.Backlog{})
 	add(&c.Messages, machine.Flush{}, machine.Flushed{})
 	add(&c.Timers, machine.Timers()...)
-	add(&c.Results, Confirmed{}, Failed{}, Refused{}, Audited{})
+	add(&c.Results, machine.Confirmed{}, machine.Failed{}, machine.Refused{}, machine.Audited{})
 	for _, k := range parts.All() { // not in the order of the text, or one engine's new types would renumber another's
 		if slices.ContainsFunc(p.Parts, func(part *plan.Part) bool { return part.Protocol.Name == k.Protocol.Name }) {
 			c.Later = append(c.Later, k.Protocol.Later[k.LaterInPlace:]...)

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/protocols/compose"
+	"quorumlab/protocols/compose/internal/machine"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
@@ -84,7 +84,7 @@ func (e example) readBack(t *testing.T, text string) {
 		}
 	}
 	read := func(n int) string {
-		got, ok := r.command(fmt.Sprint("reader.1 visit o", n)).Out.(compose.Confirmed)
+		got, ok := r.command(fmt.Sprint("reader.1 visit o", n)).Out.(machine.Confirmed)
 		if !ok {
 			t.Fatalf("o%d can't be read", n)
 		}
@@ -101,7 +101,7 @@ func (e example) readBack(t *testing.T, text string) {
 			}
 		}
 		add(sim.StaleReads, missedAWrite(ops, o))
-		if visit, ok := o.In.(compose.Visit); ok && visit.Route == e.route {
+		if visit, ok := o.In.(machine.Visit); ok && visit.Route == e.route {
 			value := ""
 			if !e.byKey() {
 				value = read(int(o.ID))
@@ -125,15 +125,15 @@ func (e example) readBack(t *testing.T, text string) {
 
 // missedAWrite reports whether a read returned a value that a confirmed write had replaced before the read began.
 func missedAWrite(ops []sim.Op, read sim.Op) bool {
-	got, ok := read.Out.(compose.Confirmed)
+	got, ok := read.Out.(machine.Confirmed)
 	if !ok {
 		return false
 	}
-	writes := map[string]string{"read": "write", "redirect": "shorten"}[read.In.(compose.Visit).Route]
+	writes := map[string]string{"read": "write", "redirect": "shorten"}[read.In.(machine.Visit).Route]
 	source, _ := strconv.Atoi(strings.TrimPrefix(got.Value, "o"))
 	return slices.ContainsFunc(ops, func(w sim.Op) bool {
-		written, ok := w.Out.(compose.Confirmed)
-		return ok && w.In.(compose.Visit).Route == writes && written.Key == got.Key && w.Return < read.Call &&
+		written, ok := w.Out.(machine.Confirmed)
+		return ok && w.In.(machine.Visit).Route == writes && written.Key == got.Key && w.Return < read.Call &&
 			(source == 0 || w.ID != engine.OpID(source) && ops[source-1].Return < w.Call)
 	})
 }

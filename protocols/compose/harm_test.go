@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/protocols/compose"
+	"quorumlab/protocols/compose/internal/machine"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
@@ -178,7 +178,7 @@ type effects map[engine.OpID][]int
 // read returns the number that one of the reader's routes finds.
 func (r *trial) read(route string) (n int) {
 	for range 30 {
-		if c, ok := r.command("reader.1 visit " + route).Out.(compose.Confirmed); ok {
+		if c, ok := r.command("reader.1 visit " + route).Out.(machine.Confirmed); ok {
 			n, _ = strconv.Atoi(c.Value)
 			return n
 		}
@@ -192,11 +192,11 @@ func (r *trial) readBack() effects {
 	found := effects{}
 	for i, route := range r.system.routes {
 		if op := engine.OpID(i + 1); route == "order" {
-			if found[op] = []int{r.read("row-" + compose.RequestID(op))}; !r.system.counts {
+			if found[op] = []int{r.read("row-" + machine.RequestID(op))}; !r.system.counts {
 				found[op][0] /= 100
 			}
 			if r.system.charges {
-				found[op] = append(found[op], r.read("pay-"+compose.RequestID(op)))
+				found[op] = append(found[op], r.read("pay-"+machine.RequestID(op)))
 			}
 		}
 	}
@@ -241,15 +241,15 @@ func (r *trial) compare(audit string, counted requests, then, finally effects) {
 
 // isStale reports whether a read has returned a value that some write had certainly replaced before the read began.
 func (r *trial) isStale(read *sim.Op) bool {
-	got, ok := read.Out.(compose.Confirmed)
-	if !ok || read.In.(compose.Visit).Route != "read" {
+	got, ok := read.Out.(machine.Confirmed)
+	if !ok || read.In.(machine.Visit).Route != "read" {
 		return false
 	}
 	ops := r.world.Ops()[:generatedRequests]
-	source := slices.IndexFunc(ops, func(o sim.Op) bool { return compose.RequestID(o.ID) == got.Value })
+	source := slices.IndexFunc(ops, func(o sim.Op) bool { return machine.RequestID(o.ID) == got.Value })
 	return slices.ContainsFunc(ops, func(w sim.Op) bool {
-		written, ok := w.Out.(compose.Confirmed)
-		return ok && w.In.(compose.Visit).Route == "write" && written.Key == got.Key && w.Return < read.Call &&
+		written, ok := w.Out.(machine.Confirmed)
+		return ok && w.In.(machine.Visit).Route == "write" && written.Key == got.Key && w.Return < read.Call &&
 			(source < 0 || ops[source].Succeeded() && ops[source].Return < w.Call)
 	})
 }

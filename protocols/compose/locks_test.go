@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/protocols/compose"
+	"quorumlab/protocols/compose/internal/machine"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
@@ -75,7 +75,7 @@ func TestMutualExclusionUnderRandomFaults(t *testing.T) {
 			for seed := 1; seed <= *lockSeeds && (c.sound || broken == 0); seed++ {
 				replaced := map[string]string{}
 				for _, op := range lockHistory(t, c.body, seed, c.pauses) {
-					if done, ok := op.Out.(compose.Confirmed); ok {
+					if done, ok := op.Out.(machine.Confirmed); ok {
 						if other, twice := replaced[done.Value]; twice {
 							if broken++; c.sound {
 								t.Errorf("seed %d: %s and %s both replaced %q", seed, other, done.ID, done.Value)

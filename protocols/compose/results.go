@@ -10,9 +10,6 @@ import (
 	"quorumlab/protocols/engine/say"
 )
 
-// RequestID is the $id of the visit that a client operation stands for: o17.
-func RequestID(op engine.OpID) string { return machine.RequestID(op) }
-
 func goals(p *plan.Plan) []engine.Goal {
 	sum := func(name, label, help string, of func(*machine.Process) int) engine.Goal {
 		return engine.Measure(name, help, func(g *engine.Global, _ struct{}) (n int64) {
@@ -86,7 +83,7 @@ func harms(is func(*machine.Verdict) bool, says func(*machine.Verdict) string) f
 		for _, m := range engine.Each[*machine.Process](g) {
 			for i := range m.Audit.Verdicts {
 				if v := &m.Audit.Verdicts[i]; is(v) {
-					harm = append(harm, engine.Harm{Op: v.Op, Text: RequestID(v.Op) + " " + says(v)})
+					harm = append(harm, engine.Harm{Op: v.Op, Text: machine.RequestID(v.Op) + " " + says(v)})
 				}
 			}
 		}
@@ -149,24 +146,24 @@ func staleReads(ops []engine.Op, writes map[string]string) (harm []engine.Harm) 
 	type target struct{ route, key string }
 	byTarget, byID := map[target][]*engine.Op{}, map[string]*engine.Op{}
 	for i := range ops {
-		byID[RequestID(ops[i].ID)] = &ops[i]
-		if c, ok := ops[i].Out.(Confirmed); ok {
-			t := target{ops[i].In.(Visit).Route, c.Key}
+		byID[machine.RequestID(ops[i].ID)] = &ops[i]
+		if c, ok := ops[i].Out.(machine.Confirmed); ok {
+			t := target{ops[i].In.(machine.Visit).Route, c.Key}
 			byTarget[t] = append(byTarget[t], &ops[i])
 		}
 	}
 	for i := range ops {
 		read := &ops[i]
-		c, ok := read.Out.(Confirmed)
+		c, ok := read.Out.(machine.Confirmed)
 		if !ok {
 			continue
 		}
-		seen, got, wanted := byID[c.Value], engine.Plain(c.Value), target{writes[read.In.(Visit).Route], c.Key}
+		seen, got, wanted := byID[c.Value], engine.Plain(c.Value), target{writes[read.In.(machine.Visit).Route], c.Key}
 		if c.Value == "" {
 			got = "nothing"
 		} else if seen != nil {
-			visit, _ := seen.In.(Visit)
-			if written, confirmed := seen.Out.(Confirmed); visit.Route == wanted.route && !confirmed {
+			visit, _ := seen.In.(machine.Visit)
+			if written, confirmed := seen.Out.(machine.Confirmed); visit.Route == wanted.route && !confirmed {
 				continue
 			} else if (target{visit.Route, written.Key}) != wanted {
 				seen = nil
@@ -177,7 +174,7 @@ func staleReads(ops []engine.Op, writes map[string]string) (harm []engine.Harm) 
 				break
 			}
 			if w.Return < read.Call {
-				harm = append(harm, engine.Harm{Op: read.ID, Text: say.Sprintf("%s read %s for %s after %s was confirmed", c.ID, got, c.Key, RequestID(w.ID))})
+				harm = append(harm, engine.Harm{Op: read.ID, Text: say.Sprintf("%s read %s for %s after %s was confirmed", c.ID, got, c.Key, machine.RequestID(w.ID))})
 				break
 			}
 		}

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"quorumlab/protocols/compose"
+	"quorumlab/protocols/compose/internal/machine"
 	"quorumlab/protocols/compose/internal/parts"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/enginetest"
@@ -72,9 +73,9 @@ func TestASystemConforms(t *testing.T) {
 			return nil
 		}
 		if r.IntN(10) == 0 {
-			return compose.Audit{Of: "order"}
+			return machine.Audit{Of: "order"}
 		}
-		return compose.Visit{Route: "order", Keys: r.IntN(3)}
+		return machine.Visit{Route: "order", Keys: r.IntN(3)}
 	}))
 }
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/protocols/engine/typed"
+	"quorumlab/protocols/internal/typed"
 )
 
 // Aliases returns the real system's keys for the field, without their units or values.

@@ -8,7 +8,7 @@ import (
 
 	"quorumlab/protocols/engine/order"
 	"quorumlab/protocols/engine/say"
-	"quorumlab/protocols/engine/typed"
+	"quorumlab/protocols/internal/typed"
 )
 
 // A Field is one field of a parameter, command, goal or action struct, as forms, scenario lines and reference pages show

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"quorumlab/protocols/engine/say"
-	"quorumlab/protocols/engine/typed"
+	"quorumlab/protocols/internal/typed"
 )
 
 // Time is a moment, in microseconds since the run began. A node's own clock may show a moment before that.

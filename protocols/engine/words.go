@@ -6,7 +6,7 @@ import (
 	"unicode/utf8"
 
 	"quorumlab/protocols/engine/say"
-	"quorumlab/protocols/engine/typed"
+	"quorumlab/protocols/internal/typed"
 )
 
 // A Word is one word of a scenario line: key=value, or a bare value.

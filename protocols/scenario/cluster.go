@@ -7,7 +7,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
-	"quorumlab/protocols/engine/typed"
+	"quorumlab/protocols/internal/typed"
 	"quorumlab/protocols/sim"
 )
 

@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/engine/typed"
+	"quorumlab/protocols/internal/typed"
 )
 
 // Text normalizes a file or pasted text to UTF-8 with LF line endings. It removes a byte-order mark and any trailing NUL or

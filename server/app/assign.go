@@ -12,7 +12,7 @@ import (
 
 // assignForm serves the teacher's form. ?work= preselects what to assign, and ?class= names the room that the assignment belongs to.
 func (s *Server) assignForm(w http.ResponseWriter, r *http.Request) {
-	words, query := s.words.AssignOrEnglish(), r.URL.Query()
+	words, query := s.words.Assign, r.URL.Query()
 	all := s.assignable()
 	page := pages.Assign{Frame: s.reader(r, words.Title, words.Description), Groups: workGroups(words, all), Class: query.Get("class")}
 	if s.Rooms != nil {
@@ -23,7 +23,7 @@ func (s *Server) assignForm(w http.ResponseWriter, r *http.Request) {
 	} else {
 		page.Unknown = work
 	}
-	page.Frame = s.withBundle(r, page.Frame, "assign")
+	page.Frame = s.withBundle(page.Frame, "assign")
 	s.page(w, r, http.StatusOK, page.Page())
 }
 
@@ -72,6 +72,6 @@ func (s *Server) assignSearchPages() []catalog.Page {
 	if s.Static {
 		return nil
 	}
-	words := s.words.AssignOrEnglish()
+	words := s.words.Assign
 	return []catalog.Page{{Path: "/assignments", Name: words.Title, Says: words.Description, Asked: []string{words.Asked}}}
 }

@@ -24,7 +24,7 @@ func TestTheTeachersOwnWorkComesFirst(t *testing.T) {
 		return assignable{Material: assignments.Material{Work: name, Title: name}, Custom: custom}
 	}
 	var got []string
-	for _, g := range workGroups(new(pages.Words).AssignOrEnglish(), []assignable{work("lab/a", false), work("lab/b", true), work("design/c", false), work("design/d", true)}) {
+	for _, g := range workGroups(pages.English().Assign, []assignable{work("lab/a", false), work("lab/b", true), work("design/c", false), work("design/d", true)}) {
 		got = append(got, "|")
 		for _, choice := range g.Work {
 			got = append(got, choice.Title)

@@ -11,7 +11,7 @@ import (
 
 // assignmentLink redirects a student to the assignment's page. Browsers keep the fragment, which a private link has.
 func (s *Server) assignmentLink(w http.ResponseWriter, r *http.Request) {
-	id, words := r.PathValue("id"), s.words.AssignmentLinkOrEnglish()
+	id, words := r.PathValue("id"), s.words.AssignmentLink
 	w.Header().Set("Cache-Control", "no-store")
 	switch page, err := s.Rooms.AssignmentPage(r.Context(), id); {
 	case errors.Is(err, assignments.ErrDamaged):

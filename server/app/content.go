@@ -72,7 +72,7 @@ func (m *content) referred(from *lesson.Lesson, id string) (*lesson.Lesson, bool
 
 func (s *Server) prepare(l *lesson.Lesson) {
 	if s.Preparer != nil {
-		s.Preparer.Prepare(l)
+		s.Preparer(l)
 	}
 }
 

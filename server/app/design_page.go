@@ -1,7 +1,6 @@
 package app
 
 import (
-	"log/slog"
 	"net/http"
 
 	"quorumlab/protocols/compose/edit"
@@ -12,7 +11,7 @@ import (
 
 // design serves the canvas. The reader's design is in the browser's storage and the URL's fragment, so the server sees it only in a room.
 func (s *Server) design(w http.ResponseWriter, r *http.Request) {
-	words := s.words.DesignOrEnglish()
+	words := s.words.Design
 	name, now := r.URL.Query().Get("exercise"), s.now()
 	if problems := now.problemsOf(name); len(problems) > 0 && exercise.Find(name) == nil {
 		s.hasErrors(w, r, words.HasErrors, words.HasErrorsText, problems)
@@ -29,13 +28,7 @@ func (s *Server) design(w http.ResponseWriter, r *http.Request) {
 	if name := r.URL.Query().Get("exercise"); name != "" {
 		page.Assignable = s.offerAssign(r, "design/"+name)
 	}
-	for name, list := range map[string]*[]string{"design.css": &page.Styles, "design.js": &page.Scripts} {
-		if url, err := s.Assets.URL(name); err == nil {
-			*list = append(*list, url)
-		} else { // assets from an earlier build
-			s.Log.WarnContext(r.Context(), "serving the canvas without one of its files", slog.Any("error", err))
-		}
-	}
+	page.Frame = s.withBundle(page.Frame, "design")
 	if systems, _ := s.Catalog.Protocol(scenario.System); systems.IsSystem() {
 		page.Groups = systems.Groups
 	}

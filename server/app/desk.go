@@ -12,7 +12,7 @@ import (
 func (s *Server) desk(w http.ResponseWriter, r *http.Request) {
 	words, now := &s.words.Teach, s.now()
 	page := desk.Page{
-		Frame:     s.withBundle(r, s.roomed(s.reader(r, words.Title, words.Description)), "desk"),
+		Frame:     s.withBundle(s.roomed(s.reader(r, words.Title, words.Description)), "desk"),
 		Groups:    catalog.Parts(now.path),
 		Outlines:  map[string]desk.Outline{},
 		Addresses: s.reachable(r),

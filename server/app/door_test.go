@@ -157,7 +157,7 @@ func TestEveryPlannedPollHasItsAnswerAndAStepThatRevealsIt(t *testing.T) {
 }
 
 func TestTheSiteLeadsToItsRooms(t *testing.T) {
-	has(t, rich(t), "/", `href="/teach"`, `href="/room">Join a room</a>`)
+	has(t, rich(t), "/", `href="/room"`, `href="/teach"`)
 }
 
 func TestThePlanOfALessonHasItsIncidentsBehindACurtain(t *testing.T) {

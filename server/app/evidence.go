@@ -10,7 +10,7 @@ import (
 // evidenceIndex serves the list of all engines by their evidence.
 func (s *Server) evidenceIndex(w http.ResponseWriter, r *http.Request) {
 	s.page(w, r, http.StatusOK, pages.EvidenceIndex{
-		Frame:     s.withEvidenceStyles(r, s.reader(r, s.words.Evidence.Title, s.words.Evidence.Description)),
+		Frame:     s.withStyles(s.reader(r, s.words.Evidence.Title, s.words.Evidence.Description), "evidence"),
 		Protocols: s.now().Catalog.Protocols(),
 	}.Page())
 }
@@ -30,15 +30,5 @@ func (s *Server) evidence(w http.ResponseWriter, r *http.Request) {
 	}
 	words := &s.words.Evidence
 	frame := s.reader(r, pages.Put(words.EngineTitle, "protocol", p.Title), pages.Put(words.EngineDescription, "program", p.Evidence.Programs()))
-	s.page(w, r, http.StatusOK, pages.EngineEvidence{Frame: s.withEvidenceStyles(r, frame), Protocol: p}.Page())
-}
-
-// withEvidenceStyles adds evidence.css to a frame. Assets from an earlier build lack it, and the pages are readable without it.
-func (s *Server) withEvidenceStyles(r *http.Request, f pages.Frame) pages.Frame {
-	if sheet, err := s.Assets.URL("evidence.css"); err == nil {
-		f.Styles = append(f.Styles, sheet)
-	} else {
-		s.Log.WarnContext(r.Context(), "serving evidence without its style sheet", slog.Any("error", err))
-	}
-	return f
+	s.page(w, r, http.StatusOK, pages.EngineEvidence{Frame: s.withStyles(frame, "evidence"), Protocol: p}.Page())
 }

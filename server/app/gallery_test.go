@@ -10,7 +10,7 @@ import (
 )
 
 // withGallery starts a server with five protocols, of which two have a sandbox and one a thumbnail, and one of the site's own.
-func withGallery(t *testing.T, hero string) *started {
+func withGallery(t *testing.T) *started {
 	t.Helper()
 	protocols := []catalog.Protocol{
 		{Name: "cassandra", Title: "Cassandra"},
@@ -30,7 +30,7 @@ func withGallery(t *testing.T, hero string) *started {
 		t.Fatal(err)
 	}
 	return start(t, func(s *Server) {
-		s.Catalog, s.Hero, s.path = c, hero, path()
+		s.Catalog, s.path = c, path()
 		s.thumbnails = map[string]string{catalog.ProtocolThumbnail("raft"): `<svg id="of-raft"></svg>`, catalog.LessonThumbnail("elections"): `<svg id="of-elections"></svg>`}
 	})
 }
@@ -49,7 +49,7 @@ func hasCards(t *testing.T, s *started, page string, want ...string) {
 }
 
 func TestTheGalleryHasACardForEachSystemWithOrWithoutAThumbnail(t *testing.T) {
-	s := withGallery(t, "")
+	s := withGallery(t)
 	hasCards(t, s, "/play", "zebra", "kafka", "raft", "cassandra", "paxos", "dynamo")
 	has(t, s, "/play", "6 systems to run and break", `action="/find"`, "&lt;b&gt;Zebra",
 		`aria-hidden="true"><svg id="of-raft"></svg>`, ">Raft (etcd)</a>", "1 scenario", "Who leads?",
@@ -58,7 +58,7 @@ func TestTheGalleryHasACardForEachSystemWithOrWithoutAThumbnail(t *testing.T) {
 }
 
 func TestATopicFiltersAGalleryWithoutScripts(t *testing.T) {
-	s := withGallery(t, "")
+	s := withGallery(t)
 	has(t, s, "/play", `href="/play" aria-current="true">All<`, `href="/play?topic=messaging-and-rpc">Messaging and RPC<`)
 	has(t, s, "/play?topic=databases", `href="/play">All<`, `href="/play?topic=databases" aria-current="true"`)
 	hasCards(t, s, "/play?topic=databases", "cassandra", "dynamo")
@@ -71,20 +71,17 @@ func TestATopicFiltersAGalleryWithoutScripts(t *testing.T) {
 	}
 }
 
-func TestTheHerosSandboxReplacesTheFeaturedScenario(t *testing.T) {
-	s := withGallery(t, "kafka")
-	has(t, s, "/", `href="/play/kafka">Kafka</a>, <a href="/play/raft">Raft</a>, <a href="/play/cassandra">Cassandra</a> and 3 more,`, `action="/find"`,
-		`scenario="kafka/sandbox" module="services" controls="hero" sandbox at="6s" more="/play/kafka" data-autoplay`, "Can a record be lost?", "All 6 systems")
-	hasCards(t, s, "/", "zebra", "raft", "cassandra", "paxos", "dynamo", "elections", "what-breaks", "replicated-log")
-	has(t, s, "/", `class="ql-picks"><li><a href="/play/raft">`, "<b>Raft</b>", "Who leads?</span></a></li></ul>")
+func TestTheHomePageShowsTheFirstCardsOfTheGallery(t *testing.T) {
+	s := withGallery(t)
+	hasCards(t, s, "/", "zebra", "kafka", "raft", "cassandra")
+	has(t, s, "/", "All 6 systems")
 	if n := strings.Count(s.ask(t, "GET", "/").body, "<quorum-lab "); n != 1 {
 		t.Errorf("the home page has %d figures", n)
 	}
-	has(t, withGallery(t, "paxos"), "/", `<quorum-lab scenario="raft/leader-crash"`) // it has no sandbox
 }
 
 func TestASandboxsLinkPreviewShowsItsQuestionAndThumbnail(t *testing.T) {
-	s := withGallery(t, "")
+	s := withGallery(t)
 	has(t, s, "/play/raft", `content="https://quorumlab.example/preview/play/raft.png"`)
 	for _, page := range []string{"play/raft", "play/raft/sandbox"} {
 		if card, ok := s.card(page); !ok || card.Title != "Who leads?" || !strings.Contains(card.Figure, "of-raft") {

@@ -1,7 +1,6 @@
 package app
 
 import (
-	"log/slog"
 	"net/http"
 
 	"quorumlab/server/catalog"
@@ -15,11 +14,6 @@ func (s *Server) glossary(w http.ResponseWriter, r *http.Request) {
 		Frame:       s.asked(s.reader(r, s.words.Glossary.Title, s.words.Glossary.Description)),
 		Definitions: catalog.Definitions(now.path, now.Catalog),
 	}
-	// Assets from an earlier build lack this style sheet. The page is readable without it.
-	if sheet, err := s.Assets.URL("glossary.css"); err == nil {
-		page.Styles = append(page.Styles, sheet)
-	} else {
-		s.Log.WarnContext(r.Context(), "serving the glossary without its style sheet", slog.Any("error", err))
-	}
+	page.Frame = s.withStyles(page.Frame, "glossary")
 	s.page(w, r, http.StatusOK, page.Page())
 }

@@ -13,11 +13,13 @@ import (
 func withQuestions(t *testing.T) func(*Server) {
 	t.Helper()
 	bank, err := interview.Load(lessons.Files)
-	if err == nil {
-		err = bank.Tell(all.Protocol)
-	}
 	if err != nil {
 		t.Fatal(err)
+	}
+	for _, q := range bank.Questions() {
+		if err := q.Parts.Tell(all.Protocol); err != nil {
+			t.Fatal(err)
+		}
 	}
 	return func(s *Server) { s.Interview = bank }
 }

@@ -1,7 +1,6 @@
 package app
 
 import (
-	"log/slog"
 	"net/http"
 	"slices"
 
@@ -14,8 +13,8 @@ import (
 
 // labIndex serves the list of labs.
 func (s *Server) labIndex(w http.ResponseWriter, r *http.Request) {
-	words := s.words.LabsOrEnglish()
-	frame := s.withLabAssets(r, s.reader(r, words.Title, words.Description), "labs.js")
+	words := s.words.Labs
+	frame := s.withBundle(s.reader(r, words.Title, words.Description), "labs")
 	s.page(w, r, http.StatusOK, pages.LabIndex{Frame: frame, Labs: s.labs()}.Page())
 }
 
@@ -40,7 +39,7 @@ func (s *Server) lab(w http.ResponseWriter, r *http.Request) {
 
 // missingLab says that there is no such lab or, for a teacher's lab, which errors keep it from being served.
 func (s *Server) missingLab(w http.ResponseWriter, r *http.Request, id string) {
-	words := s.words.LabsOrEnglish()
+	words := s.words.Labs
 	problems := s.now().problemsOf(id)
 	if len(problems) == 0 {
 		s.missing(w, r, words.NotFound, pages.Put(words.NotFoundCalled, "name", id))
@@ -61,7 +60,7 @@ func (s *Server) hasErrors(w http.ResponseWriter, r *http.Request, heading, text
 
 // freeLab serves the editor without a task.
 func (s *Server) freeLab(w http.ResponseWriter, r *http.Request) {
-	words := s.words.LabsOrEnglish()
+	words := s.words.Labs
 	page := pages.FreeLab{Frame: s.labFrame(r, words.Free, words.FreeAbout), Examples: labExamples(), InRoom: namesRoom(r)}
 	if file := r.URL.Query().Get("example"); file != "" {
 		if current, ok := formerExamples[file]; ok {
@@ -78,7 +77,7 @@ func (s *Server) freeLab(w http.ResponseWriter, r *http.Request) {
 // labReference serves one of labDocs.
 func (s *Server) labReference(w http.ResponseWriter, r *http.Request) {
 	doc := renderedLabDocs()[r.URL.Path]
-	about, page := s.words.LabsOrEnglish().ReferenceAbout, pages.LabReference{Document: doc}
+	about, page := s.words.Labs.ReferenceAbout, pages.LabReference{Document: doc}
 	if systems, ok := s.now().Catalog.Protocol(scenario.System); ok && r.URL.Path == systemReference {
 		if !systems.IsSystem() { // a user's protocol has that name, and so this address
 			r.SetPathValue("protocol", systems.Name)
@@ -87,26 +86,14 @@ func (s *Server) labReference(w http.ResponseWriter, r *http.Request) {
 		}
 		about, page.Examples, page.Systems = systems.About, "/play/"+systems.Name, systems
 	}
-	page.Frame = s.withLabAssets(r, s.reader(r, doc.Heading, about), "")
+	page.Frame = s.withStyles(s.reader(r, doc.Heading, about), "labs")
 	s.page(w, r, http.StatusOK, page.Page())
 }
 
 // labFrame is the frame of a page with the editor.
 func (s *Server) labFrame(r *http.Request, title, description string) pages.Frame {
-	return s.withLabAssets(r, s.figured(s.frame(r, title, description)), "lab.js")
-}
-
-// withLabAssets adds labs.css and a script, if one is named. Assets from an earlier build lack them, and the pages are readable without.
-func (s *Server) withLabAssets(r *http.Request, f pages.Frame, script string) pages.Frame {
-	sheet, err := s.Assets.URL("labs.css")
-	if err != nil {
-		s.Log.WarnContext(r.Context(), "serving a lab page without its style sheet and script", slog.Any("error", err))
-		return f
-	}
-	f.Styles = append(f.Styles, sheet)
-	if url, err := s.Assets.URL(script); err == nil {
-		f.Scripts = append(f.Scripts, url)
-	}
+	f := s.withStyles(s.figured(s.frame(r, title, description)), "labs")
+	f.Scripts = append(f.Scripts, s.assetURL("lab.js"))
 	return f
 }
 
@@ -118,7 +105,7 @@ func (s *Server) labsAfter(lesson string, custom bool) (links []pages.LabLink) {
 		}
 	}
 	if file, ok := lessonExamples[lesson]; ok && !custom {
-		words := s.words.LabsOrEnglish()
+		words := s.words.Labs
 		links = append(links, pages.LabLink{Path: "/labs/new?example=" + file, Title: pages.Put(words.Example, "file", file), Summary: words.ExampleAbout})
 	}
 	return links
@@ -126,7 +113,7 @@ func (s *Server) labsAfter(lesson string, custom bool) (links []pages.LabLink) {
 
 // labSearchPages describes the lab pages to the finder.
 func (s *Server) labSearchPages() []catalog.Page {
-	words := s.words.LabsOrEnglish()
+	words := s.words.Labs
 	found := []catalog.Page{
 		{Path: "/labs", Name: words.Title, Says: words.Description, Asked: []string{words.Asked}},
 		{Path: "/labs/new", Name: words.Free, Says: words.FreeAbout, Asked: []string{words.FreeAsked}},

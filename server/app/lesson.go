@@ -31,8 +31,8 @@ func (s *Server) lesson(w http.ResponseWriter, r *http.Request) {
 	on := now.Lessons.Lessons()
 	frame := s.previewed(r, s.figured(s.frame(r, lesson.Plain(l.Head.Title.Source), l.Lede())), strings.TrimPrefix(r.URL.EscapedPath(), "/"))
 	frame.Styles = append(frame.Styles, s.files.LessonStyles)
-	if sheet, err := s.Assets.URL("markdown.css"); l.Custom && err == nil { // assets from an earlier build lack it
-		frame.Styles = append(frame.Styles, sheet)
+	if l.Custom {
+		frame = s.withStyles(frame, "markdown")
 	}
 	frame.Scripts = append(frame.Scripts, s.files.LessonScript)
 	frame.Assignable = s.offerAssign(r, "lesson/"+id)

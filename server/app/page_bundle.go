@@ -1,21 +1,24 @@
 package app
 
-import (
-	"log/slog"
-	"net/http"
+import "quorumlab/server/internal/pages"
 
-	"quorumlab/server/internal/pages"
-)
-
-// withBundle adds the style sheet and the script of that name to a page. Assets from an earlier build may lack them.
-func (s *Server) withBundle(r *http.Request, f pages.Frame, name string) pages.Frame {
-	for file, list := range map[string]*[]string{name + ".css": &f.Styles, name + ".js": &f.Scripts} {
-		url, err := s.Assets.URL(file)
-		if err != nil {
-			s.Log.WarnContext(r.Context(), "serving a page without one of its files", slog.Any("error", err))
-			continue
-		}
-		*list = append(*list, url)
+// assetURL returns the URL of a file that every build of the site has. If the file is missing, the page fails with the reason in the log.
+func (s *Server) assetURL(name string) string {
+	url, err := s.Assets.URL(name)
+	if err != nil {
+		panic(err)
 	}
+	return url
+}
+
+// withStyles adds the style sheet of that name to a page.
+func (s *Server) withStyles(f pages.Frame, name string) pages.Frame {
+	f.Styles = append(f.Styles, s.assetURL(name+".css"))
 	return f
+}
+
+// withBundle adds the style sheet and the script of that name to a page.
+func (s *Server) withBundle(f pages.Frame, name string) pages.Frame {
+	f.Scripts = append(f.Scripts, s.assetURL(name+".js"))
+	return s.withStyles(f, name)
 }

@@ -10,28 +10,6 @@ import (
 	"quorumlab/server/internal/pages"
 )
 
-// galleryHome is the home page of a site without the story.
-func (s *Server) galleryHome(w http.ResponseWriter, r *http.Request) {
-	home := pages.Home{
-		Frame:     s.asked(s.figured(s.reader(r, "", s.words.Home.Description))),
-		Figure:    s.featured,
-		At:        s.Moment,
-		Path:      s.now().path,
-		Protocols: s.now().Catalog.Richest(),
-		Games:     s.now().Catalog.Games(),
-	}
-	if s.Featured != "" {
-		home.Protocol, _ = s.now().Catalog.Protocol(s.featured.Protocol)
-	}
-	if hero, ok := s.hero(); ok {
-		sandbox, _ := hero.SandboxScenario()
-		home.Hero, home.Preloads, home.Engine = hero, s.heroNeeds, s.engine(sandbox.Module)
-	} else {
-		home.Engine = s.engine(s.featured.Module)
-	}
-	s.page(w, r, http.StatusOK, home.Page())
-}
-
 // hero returns the protocol whose sandbox is the example, if there is one.
 func (s *Server) hero() (catalog.Protocol, bool) {
 	p, ok := s.now().Catalog.Protocol(s.Hero)
@@ -174,7 +152,7 @@ func (s *Server) play(w http.ResponseWriter, r *http.Request) {
 		InRoom:   namesRoom(r),
 	}
 	if page.ShowsRealRuns() {
-		page.Frame = s.withEvidenceStyles(r, frame)
+		page.Frame = s.withStyles(frame, "evidence")
 	}
 	s.page(w, r, http.StatusOK, page.Page())
 }

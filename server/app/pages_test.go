@@ -119,14 +119,13 @@ func TestALessonPathThatIsEmptySaysSo(t *testing.T) {
 	has(t, start(t, nil), "/lessons", "There are no lessons yet.")
 }
 
-func TestTheHomePageHasASearchBoxAFigureCardsAndWaysOn(t *testing.T) {
-	has(t, rich(t), "/",
-		"<h1", `action="/find"`, `<quorum-lab scenario="raft/leader-crash"`, `id="playgrounds"`, `href="/play"`, `href="/play/raft">Raft</a>`,
-		"All 3 lessons", `href="/lessons/what-breaks"`, `href="/map"`, `href="/room"`, `href="/teach"`, `href="/embed"`)
+func TestTheHomePageHasAFigureCardsAndWaysOn(t *testing.T) {
+	has(t, rich(t), "/", `action="/find"`, "<h1", `<quorum-lab `, `href="/lessons/what-breaks"`, "All 3 lessons", `href="/teach"`, `href="/embed"`,
+		`id="playgrounds"`, `href="/play"`, `href="/play/raft">Raft</a>`)
 }
 
 func TestAFigureHasItsFirstFrameInThePage(t *testing.T) {
-	for _, path := range []string{"/", "/play/raft/leader-crash", "/embed/raft/leader-crash"} {
+	for _, path := range []string{"/embed", "/play/raft/leader-crash", "/embed/raft/leader-crash"} {
 		has(t, rich(t), path, `<ql-first slot="first" class="lab figure alive first" role="group" aria-label="raft"><svg class="ql-fig"></svg>`, `<p class="ql-say">n1 leads.</p>`, "<li>n1, leader</li>")
 	}
 }
@@ -241,7 +240,7 @@ func TestAnyPageMayHoldAFigureInAFrameAndNothingElseOfTheSite(t *testing.T) {
 	}
 	has(t, s, "/embed/raft/leader-crash",
 		`<link rel="canonical" href="https://quorumlab.example/play/raft/leader-crash">`,
-		`<quorum-lab module="raft" more="/play/raft/leader-crash" run="address" scenario="raft/leader-crash"`, `<a class="ql-mark" href="/" target="_blank"`)
+		`<quorum-lab module="raft-starter" more="/play/raft/leader-crash" run="address" scenario="raft/leader-crash"`, `<a class="ql-mark" href="/" target="_blank"`)
 }
 
 func TestAFrameTakesItsThemeAndMomentFromItsAddress(t *testing.T) {

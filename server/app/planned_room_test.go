@@ -10,7 +10,7 @@ import (
 
 	"quorumlab/lessons"
 	"quorumlab/protocols/all"
-	"quorumlab/protocols/all/core"
+	"quorumlab/protocols/all/registry"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/play/challenge"
 	"quorumlab/protocols/play/roomlog"
@@ -40,7 +40,7 @@ type engineResponse struct {
 }
 
 func newPlannedRoom(t *testing.T) *plannedRoom {
-	r := &plannedRoom{roomlog.New(all.Protocol), t, bridge.New(core.Engines(all.Playable())).WithMasses()}
+	r := &plannedRoom{roomlog.New(all.Protocol), t, bridge.New(registry.Engines(all.Playable())).WithMasses()}
 	r.ask("room 1\n")
 	return r
 }

@@ -12,7 +12,7 @@ import (
 )
 
 // openPrerendered sets s.first, which finds the prerendered figure that a page shows until its engine runs. Together they take 110
-// MB, so they stay compressed in firsts.zip until a page needs one. Assets without that archive have them all in firsts.json.
+// MB, so they stay compressed in firsts.zip until a page needs one. A provisional build has only firsts.json.
 func (s *Server) openPrerendered() error {
 	archive, err := s.Assets.Archive("firsts.zip")
 	if errors.Is(err, fs.ErrNotExist) {

@@ -100,12 +100,7 @@ func (s *Server) card(page string) (preview.Card, bool) {
 	switch kind {
 	case homePreview:
 		words := &s.words.Home
-		figure := s.figureHTML(catalog.OnHome, s.featured.Name, s.Moment, "")
-		if _, _, ok := s.story(); ok {
-			figure = s.figureHTML(home.Place, home.Scenario, home.Pause, "")
-		} else if p, ok := s.hero(); ok {
-			figure = s.figureHTML(catalog.AsHero, catalog.SandboxName(p.Name), p.Sandbox.At, "")
-		}
+		figure := s.figureHTML(home.Place, home.Scenario, home.Pause, "")
 		return preview.Card{Title: words.HeadingOne + " " + words.HeadingTwo, Text: words.Description, Figure: figure}, name == ""
 	case "play":
 		if p, ok := s.now().Catalog.Protocol(strings.TrimSuffix(name, catalog.SandboxName(""))); ok && p.Sandbox != nil {

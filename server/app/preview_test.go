@@ -21,8 +21,9 @@ func previewAssets(t *testing.T) *assets.Assets {
 	prereq.Require(t, prereq.NodeModules)
 	m, dist := &manifest.Manifest{}, fstest.MapFS{}
 	for name, path := range map[string]string{
-		"quorumlab.css":                                      "../../web/styles/tokens.css",
-		"source-serif-4-latin-wght-normal.woff2":             "../../web/node_modules/@fontsource-variable/source-serif-4/files/source-serif-4-latin-wght-normal.woff2",
+		"quorumlab.css":                          "../../web/styles/tokens.css",
+		"home.css":                               "../../web/styles/home.css",
+		"source-serif-4-latin-wght-normal.woff2": "../../web/node_modules/@fontsource-variable/source-serif-4/files/source-serif-4-latin-wght-normal.woff2",
 		"atkinson-hyperlegible-next-latin-wght-normal.woff2": "../../web/node_modules/@fontsource-variable/atkinson-hyperlegible-next/files/atkinson-hyperlegible-next-latin-wght-normal.woff2",
 	} {
 		data, err := os.ReadFile(path)

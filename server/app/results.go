@@ -23,10 +23,10 @@ func (s *Server) assignmentResults(w http.ResponseWriter, r *http.Request) {
 }
 
 func (s *Server) results(w http.ResponseWriter, r *http.Request, page pages.Results) {
-	words := s.words.ResultsOrEnglish()
+	words := s.words.Results
 	page.Frame = s.frame(r, words.Title, words.Description)
 	page.Canonical = ""
-	page.Frame = s.withBundle(r, page.Frame, "results")
+	page.Frame = s.withBundle(page.Frame, "results")
 	w.Header().Set("X-Robots-Tag", "noindex")
 	s.page(w, r, http.StatusOK, page.Page())
 }

@@ -1,7 +1,6 @@
 package app
 
 import (
-	"log/slog"
 	"net/http"
 	"net/url"
 
@@ -11,15 +10,15 @@ import (
 
 // games lists the protocols whose nodes people can play.
 func (s *Server) games(w http.ResponseWriter, r *http.Request) {
-	words := s.words.RolesOrEnglish()
+	words := s.words.Roles
 	page := pages.Games{Frame: s.reader(r, words.Title, words.Description), Games: s.now().Catalog.Games()}
-	page.Styles = s.withRolesAsset(r, append(page.Styles, s.files.Lists), "roles.css")
+	page.Styles = append(page.Styles, s.files.Lists, s.assetURL("roles.css"))
 	s.page(w, r, http.StatusOK, page.Page())
 }
 
 // game serves a protocol's start screen. Its script runs the rounds.
 func (s *Server) game(w http.ResponseWriter, r *http.Request) {
-	words, name, c := s.words.RolesOrEnglish(), r.PathValue("protocol"), s.now().Catalog
+	words, name, c := s.words.Roles, r.PathValue("protocol"), s.now().Catalog
 	g, ok := c.Game(name)
 	if !ok {
 		s.missing(w, r, words.NoGame, pages.Put(words.NoGameCalled, "name", name))
@@ -37,24 +36,14 @@ func (s *Server) game(w http.ResponseWriter, r *http.Request) {
 		Rooms:   s.Rooms != nil && !s.Static,
 		InRoom:  namesRoom(r),
 	}
-	page.Styles, page.Scripts = s.withRolesAsset(r, page.Styles, "roles.css"), s.withRolesAsset(r, page.Scripts, "roles.js")
+	page.Frame = s.withBundle(page.Frame, "roles")
 	page.Engine = s.engine(g.Protocol.Module)
 	s.page(w, r, http.StatusOK, page.Page())
 }
 
-// withRolesAsset appends an asset's URL to urls, unless the assets are from an earlier build that lacks it.
-func (s *Server) withRolesAsset(r *http.Request, urls []string, name string) []string {
-	address, err := s.Assets.URL(name)
-	if err != nil {
-		s.Log.WarnContext(r.Context(), "serving Play a node without one of its files", slog.Any("error", err))
-		return urls
-	}
-	return append(urls, address)
-}
-
 // gameSearchPage describes the games to the finder. They share one entry, so that a search for a protocol still finds its lessons first.
 func (s *Server) gameSearchPage(c *catalog.Catalog) catalog.Page {
-	words := s.words.RolesOrEnglish()
+	words := s.words.Roles
 	page := catalog.Page{Path: "/roles", Name: words.Title, Says: words.Description, Asked: []string{words.Asked}}
 	for _, g := range c.Games() {
 		page.Asked = append(page.Asked, pages.Put(words.AskedOf, "protocol", g.Title))

@@ -25,8 +25,7 @@ func TestPagesLinkToTheGamesThatProtocolsDeclare(t *testing.T) {
 	for _, page := range []string{"/play/raft", "/play/raft/leader-crash", "/protocols/raft/scenarios", "/protocols/raft", "/play/raft-small"} {
 		has(t, s, page, `href="/roles/raft-small">Play a node</a></nav>`)
 	}
-	has(t, s, "/", `href="/roles">Play a node</a>`, `<a href="/roles/raft-small">`, "<b>Raft</b> <span>A term has one leader.</span>")
-	if strings.Contains(s.ask(t, "GET", "/play/kafka").body, `href="/roles`) || strings.Contains(withGallery(t, "").ask(t, "GET", "/").body, `href="/roles`) {
+	if strings.Contains(s.ask(t, "GET", "/play/kafka").body, `href="/roles`) {
 		t.Error("a page links to a game that does not exist")
 	}
 }

@@ -50,24 +50,19 @@ type Config struct {
 	Interview *interview.Bank // nil for none
 	Shelf     *shelf.Shelf    // lessons besides, with the catalog of all; nil for none
 	Assets    *assets.Assets
-	Featured  string        // the scenario that stands live on the home page; "" for none
-	Moment    string        // what the home page shows of it first, as a scenario writes a moment; "" for its beginning
-	Hero      string        // the protocol whose sandbox replaces Featured on the home page; "" for none
+	Featured  string        // the example scenario of /play and the embedding guide; "" for none
+	Moment    string        // what the embedding guide shows of it first, as a scenario writes a moment; "" for its beginning
+	Hero      string        // the protocol whose sandbox is the embedding guide's example; "" for none
 	URL       string        // the site's public address, without a final slash; "" when unknown
 	Log       *slog.Logger  // each request, and what goes wrong
 	Rooms     *rooms.Rooms  // shared rooms, which Run closes; nil for none
 	Drain     time.Duration // how long a server that was told to stop still takes new requests, with /readyz failing
 
 	// Preparer, unless nil, is called before a lesson or a question's parts are used, so that Lesson.Tell can wait until then.
-	// A func here would stop released programs that compare a Config from compiling.
-	Preparer interface{ Prepare(*lesson.Lesson) }
+	Preparer func(*lesson.Lesson)
 
 	// Static renders the pages for `quorumlab export`: they say that rooms need a server, and share link previews.
 	Static bool
-
-	// Story makes the home page tell the story of a bank transfer, in place of Featured and Hero, which remain the embedding
-	// guide's examples. It needs the built-in protocols in the Catalog.
-	Story bool
 }
 
 // A Server answers requests. It is made by New and lives until Run returns.
@@ -80,7 +75,6 @@ type Server struct {
 	last       atomic.Pointer[cachedContent] // of the shelf
 	components []licenses.Component
 	files      pages.Files
-	heroNeeds  []string // what quorum-lab.js imports for the home page's figure
 	words      *pages.Words
 	marks      pages.Marks
 	first      func(key string) (pages.First, bool) // by catalog.FirstKey
@@ -137,7 +131,6 @@ func New(c Config) (*Server, error) {
 	s.files.PlayerNeeds = c.Assets.Needs("quorum-lab.js")
 	s.files.WholeNeeds = c.Assets.Needs("quorum-lab.js", "whole-player.js")
 	s.files.SandboxNeeds = c.Assets.Needs("quorum-lab.js", "whole-player.js", "sandbox.js")
-	s.heroNeeds = c.Assets.Needs("quorum-lab.js", "hero.js", "stage-view.js", "bulk-traffic.js")
 	if err := s.read(); err != nil {
 		return nil, fmt.Errorf("server: %w", err)
 	}

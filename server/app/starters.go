@@ -20,10 +20,7 @@ func (s *Server) starterFor(scenarios ...catalog.Scenario) string {
 		lacks := func(scenario catalog.Scenario) bool {
 			return scenario.Module == assets.Own || !slices.Contains(protocols, scenario.Protocol)
 		}
-		if slices.ContainsFunc(scenarios, lacks) {
-			continue
-		}
-		if _, err := s.Assets.URL(starter + ".wasm"); err == nil { // assets from an earlier build lack it
+		if !slices.ContainsFunc(scenarios, lacks) {
 			return starter
 		}
 	}

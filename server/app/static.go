@@ -68,7 +68,7 @@ func runnable(c *catalog.Catalog) (names []string) {
 
 // noRooms replaces the room pages of an exported site.
 func (s *Server) noRooms(w http.ResponseWriter, r *http.Request) {
-	words := s.words.StaticOrEnglish()
+	words := s.words.Static
 	frame := s.reader(r, words.NoRooms, words.NoRoomsAbout)
 	frame.Canonical = ""
 	s.page(w, r, http.StatusOK, pages.NoRooms{Frame: frame}.Page())

@@ -10,7 +10,6 @@ const (
 // Where a figure stands: each place shows it with other things round it.
 const (
 	OnHome   = "home"
-	AsHero   = "hero"  // beside the home page's headline
 	InFrame  = "frame" // of another page
 	InPlayer = "player"
 	InLesson = "lesson"

@@ -7,7 +7,7 @@ import (
 	"strings"
 )
 
-// Hero is the protocol whose sandbox is the site's example: in the embedding guide, and on a home page without the story.
+// Hero is the protocol whose sandbox is the example in the embedding guide.
 const Hero = "kafka"
 
 // ProtocolThumbnail returns the key of a protocol's thumbnail.
@@ -31,11 +31,8 @@ func FigureThumbnail(text, from string) string {
 	return "figure " + hex.EncodeToString(sum[:12])
 }
 
-// The protocols and lessons that galleries show first: well known, and unlike each other to look at.
-var (
-	showcasedProtocols = []string{Hero, "raft", "twophase", "saga", "cassandra", "zookeeper", "envoy", "rabbitmq", "hystrix", "gfs", "stack"}
-	showcasedLessons   = []string{"elections", "partitioned-log", "quorums", "load-shedding"}
-)
+// The protocols that galleries show first: well known, and unlike each other to look at.
+var showcasedProtocols = []string{Hero, "raft", "twophase", "saga", "cassandra", "zookeeper", "envoy", "rabbitmq", "hystrix", "gfs", "stack"}
 
 // ShowcaseProtocols returns the protocols in gallery order: the site's own, the best known, and then the rest by family.
 func ShowcaseProtocols(protocols []Protocol) []Protocol {
@@ -53,11 +50,6 @@ func ShowcaseProtocols(protocols []Protocol) []Protocol {
 
 // Showcased reports whether galleries show the protocol ahead of its family.
 func (p *Protocol) Showcased() bool { return slices.Contains(showcasedProtocols, p.Name) }
-
-// ShowcaseLessons returns the lessons with those for the home page first.
-func ShowcaseLessons(path []Lesson) []Lesson {
-	return toFront(path, showcasedLessons, func(l Lesson) string { return l.ID })
-}
 
 // toFront returns a copy of items that begins with the named ones, in the order of names.
 func toFront[T any](items []T, names []string, name func(T) string) []T {

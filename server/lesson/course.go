@@ -111,23 +111,6 @@ func (c *Course) Lesson(id, language string) (*Lesson, bool) {
 	return nil, false
 }
 
-// Needed are the lessons that one needs, and those that they need.
-func (c *Course) Needed(l *Lesson) []*Lesson {
-	var all []*Lesson
-	for _, id := range l.Head.Needs {
-		n, ok := c.Referred(l, id.Source)
-		if !ok {
-			continue
-		}
-		for _, n := range append(c.Needed(n), n) {
-			if !slices.Contains(all, n) {
-				all = append(all, n)
-			}
-		}
-	}
-	return all
-}
-
 // Around are the lessons before and after one on the path; nil where there is none.
 func (c *Course) Around(id string) (before, after *Lesson) {
 	i := slices.IndexFunc(c.lessons, func(l *Lesson) bool { return l.ID == id })

@@ -73,7 +73,7 @@ func (f *Find) Breaks() string {
 // Promise returns the violated invariant as a sentence.
 func (f *Find) Promise() string {
 	if f.Breaks() == sim.Linearizable {
-		return reference.Linearizable
+		return reference.LinearizableTitle
 	}
 	for i := range f.Protocol.Invariants {
 		if v := &f.Protocol.Invariants[i]; v.Name == f.Breaks() {

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"quorumlab/protocols/all"
-	"quorumlab/protocols/all/core"
+	"quorumlab/protocols/all/registry"
 	"quorumlab/protocols/engine"
 	"quorumlab/wasm/bridge"
 )
@@ -89,7 +89,7 @@ func ask[T any](p *page, format string, args ...any) (response T) {
 
 // open opens a sandbox with some settings.
 func open(t *testing.T, protocol *engine.Protocol, settings string) *page {
-	p := &page{t: t, bridge: bridge.New(core.Engines(all.Playable())), protocol: protocol}
+	p := &page{t: t, bridge: bridge.New(registry.Engines(all.Playable())), protocol: protocol}
 	p.play(protocol.Sandbox.Scenario)
 	if settings != "" {
 		p.vary(settings)

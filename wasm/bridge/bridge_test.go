@@ -8,6 +8,7 @@ import (
 
 	"quorumlab/protocols/all"
 	"quorumlab/protocols/all/core"
+	"quorumlab/protocols/all/registry"
 	"quorumlab/wasm/bridge"
 )
 
@@ -18,7 +19,7 @@ type page struct {
 }
 
 func newPage(t *testing.T) *page {
-	return &page{t, bridge.New(core.Engines(all.Playable()))}
+	return &page{t, bridge.New(registry.Engines(all.Playable()))}
 }
 
 type (
@@ -385,7 +386,7 @@ func FuzzHandle(f *testing.F) {
 	f.Add("room 1", `fold 1
 [{"t":1,"is":"open","scenario":"cluster mutex seed=1"},{"t":2,"is":"join","u":"a","name":"Ana"}]`, "join 1 1")
 	f.Fuzz(func(t *testing.T, a, b, c string) {
-		br := bridge.New(core.Engines(core.Protocols()))
+		br := bridge.New(registry.Engines(core.Protocols()))
 		for _, request := range []string{a, b, c} {
 			answer := br.Handle([]byte(request))
 			if !json.Valid(answer) {

@@ -10,6 +10,7 @@ import (
 	"quorumlab/protocols/sim"
 	"quorumlab/wasm/bridge"
 	"quorumlab/wasm/bridge/composed"
+	"quorumlab/wasm/internal/schema"
 )
 
 const orders = `system seed=1 latency=1ms
@@ -130,9 +131,18 @@ func TestARoomDrivesASystemByItsMachinesNames(t *testing.T) {
 	l.named("text 1", "crash log.n1")
 }
 
+// oneMember is a response with a single string.
+type oneMember struct{ name, value string }
+
+func (m oneMember) Encode(w *schema.Writer, key string) {
+	w.Open(key, '{')
+	w.String(`"`+m.name+`":`, m.value)
+	w.Close('}')
+}
+
 func TestASessionVerbGetsTheRunAndItsResponseHasNames(t *testing.T) {
-	first := func(_ *scenario.Script, rec *sim.Recording, args []string, _ string) (bridge.Object, error) {
-		return bridge.Object{{Name: args[0], Value: rec.Head().Global().IDs[0].String()}}, nil
+	first := func(_ *scenario.Script, rec *sim.Recording, args []string, _ string) (schema.Response, error) {
+		return oneMember{args[0], rec.Head().Global().IDs[0].String()}, nil
 	}
 	p := &page{t, composed.Bridge().WithSessionVerbs(map[string]bridge.SessionVerb{"first": first})}
 	p.run("open 1\n%s", orders)

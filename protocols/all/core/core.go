@@ -4,7 +4,6 @@ package core
 
 import (
 	"quorumlab/protocols/all/registry"
-	"quorumlab/protocols/engine"
 	"quorumlab/protocols/models/abd"
 	"quorumlab/protocols/models/board"
 	"quorumlab/protocols/models/broadcast"
@@ -27,11 +26,8 @@ import (
 // Module is the WebAssembly module that holds the protocols of this package.
 const Module = "core"
 
-// An Entry is one protocol of the registry.
-type Entry = registry.Entry
-
 // Protocols lists the protocols, one line each, in the order of their names.
-func Protocols() []Entry {
+func Protocols() []registry.Entry {
 	return registry.Of(Module,
 		&abd.Protocol,
 		&board.Protocol,
@@ -52,9 +48,3 @@ func Protocols() []Entry {
 		&twophasespec.Protocol,
 	)
 }
-
-// Engines are the protocols of some entries.
-func Engines(entries []Entry) []*engine.Protocol { return registry.Engines(entries) }
-
-// Named is the protocol of that name among some entries; nil when there is none.
-func Named(entries []Entry, name string) *engine.Protocol { return registry.Named(entries, name) }

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"quorumlab/protocols"
+	"quorumlab/protocols/all/registry"
 )
 
 func TestEachProtocolIsDeclaredWellAndBringsScenarios(t *testing.T) {
@@ -39,7 +40,7 @@ func TestEachProtocolIsDeclaredWellAndBringsScenarios(t *testing.T) {
 }
 
 func TestProtocolsAreInTheOrderOfTheirNames(t *testing.T) {
-	byName := func(a, b Entry) int { return strings.Compare(a.Protocol.Name, b.Protocol.Name) }
+	byName := func(a, b registry.Entry) int { return strings.Compare(a.Protocol.Name, b.Protocol.Name) }
 	if es := Protocols(); !slices.IsSortedFunc(es, byName) {
 		t.Error("expected the protocols in the order of their names")
 	}

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"quorumlab/protocols/all/core"
+	"quorumlab/protocols/all/registry"
 	"quorumlab/protocols/analysis/causality"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/kit/bank/banktest"
@@ -69,7 +70,7 @@ func reach(trace *sim.Trace, o *causality.Order) [][]bool {
 
 func TestVectorClocksMatchHappensBeforeAndLamportClocksRespectIt(t *testing.T) {
 	misled := false
-	for _, p := range core.Engines(core.Protocols()) {
+	for _, p := range registry.Engines(core.Protocols()) {
 		t.Run(p.Name, func(t *testing.T) {
 			for seed := uint64(1); seed <= 3; seed++ {
 				trace := randomRun(t, p, seed)
@@ -101,7 +102,7 @@ func TestVectorClocksMatchHappensBeforeAndLamportClocksRespectIt(t *testing.T) {
 
 func TestACausalPathFollowsProcessOrderAndMessages(t *testing.T) {
 	for _, name := range []string{"mutex", "saga", "abd"} {
-		trace := randomRun(t, core.Named(core.Protocols(), name), 4)
+		trace := randomRun(t, registry.Named(core.Protocols(), name), 4)
 		o := causality.Of(trace, sim.EventID(trace.Len()))
 		ways := 0
 		for a := sim.EventID(1); int(a) <= trace.Len(); a++ {
@@ -133,7 +134,7 @@ func TestACausalPathFollowsProcessOrderAndMessages(t *testing.T) {
 // The Lamport clocks that an engine maintains itself must equal those computed from its trace.
 func TestMutexLamportClocksMatchThoseComputedFromTheTrace(t *testing.T) {
 	script, err := scenario.Parse("cluster mutex nodes=4 seed=2\ncommand n2 acquire\ncommand n1 acquire\nrun until=inside\ncommand n4 acquire\nrun until=idle\n",
-		func(string) *engine.Protocol { return core.Named(core.Protocols(), "mutex") })
+		func(string) *engine.Protocol { return registry.Named(core.Protocols(), "mutex") })
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"quorumlab/protocols/all/core"
+	"quorumlab/protocols/all/registry"
 	"quorumlab/protocols/analysis/cost"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
@@ -13,7 +14,7 @@ import (
 // costs runs a scenario and says what it has cost by the end of its lines, and by an earlier event.
 func costs(t *testing.T, text string, k sim.EventID) (whole, part cost.Costs) {
 	t.Helper()
-	script, err := scenario.Parse(text, func(name string) *engine.Protocol { return core.Named(core.Protocols(), name) })
+	script, err := scenario.Parse(text, func(name string) *engine.Protocol { return registry.Named(core.Protocols(), name) })
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -6,7 +6,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
-	"quorumlab/protocols/engine/typed"
+	"quorumlab/protocols/internal/typed"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
 )

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"quorumlab/protocols/all/core"
+	"quorumlab/protocols/all/registry"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
 )
@@ -35,7 +36,7 @@ func TestTheSlowestGoalFindsTheSpanThatTookTheMostTime(t *testing.T) {
 	}
 }
 
-func lookup(name string) *engine.Protocol { return core.Named(core.Protocols(), name) }
+func lookup(name string) *engine.Protocol { return registry.Named(core.Protocols(), name) }
 
 func TestAMisusedTracingGoalIsReportedWithItsLine(t *testing.T) {
 	for line, want := range map[string]string{

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"quorumlab/protocols/all/core"
+	"quorumlab/protocols/all/registry"
 	"quorumlab/protocols/analysis/causality"
 	"quorumlab/protocols/analysis/tracing"
 	"quorumlab/protocols/engine"
@@ -24,7 +25,7 @@ func runScenario(t *testing.T, text string) *sim.World {
 		if name == raft.Protocol.Name {
 			return &raft.Protocol
 		}
-		return core.Named(core.Protocols(), name)
+		return registry.Named(core.Protocols(), name)
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -141,7 +142,7 @@ func randomRun(t *testing.T, p *engine.Protocol, seed uint64) *sim.World {
 
 func TestEverySpanMatchesTheRunAndIsNestedUnderItsCaller(t *testing.T) {
 	found := 0
-	for _, p := range core.Engines(core.Protocols()) {
+	for _, p := range registry.Engines(core.Protocols()) {
 		t.Run(p.Name, func(t *testing.T) {
 			for seed := uint64(1); seed <= 5; seed++ {
 				w := randomRun(t, p, seed)

@@ -3,16 +3,16 @@ package edit
 import (
 	"slices"
 
-	"quorumlab/protocols/compose"
 	"quorumlab/protocols/compose/internal/design"
+	"quorumlab/protocols/compose/internal/machine"
 	"quorumlab/protocols/compose/internal/plan"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/sim"
 )
 
-func visitOf(m moment) (compose.Visit, bool) {
+func visitOf(m moment) (machine.Visit, bool) {
 	load, _ := m.action().(sim.Load)
-	visit, ok := load.Event.(compose.Visit)
+	visit, ok := load.Event.(machine.Visit)
 	return visit, ok
 }
 

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	"quorumlab/protocols/compose"
+	"quorumlab/protocols/compose/internal/machine"
 	"quorumlab/protocols/compose/internal/plan"
 	"quorumlab/protocols/sim"
 )
@@ -56,12 +56,12 @@ func (d *document) ownsFurtherAudits() bool {
 }
 
 // furtherAudit returns the command of a line that starts an audit with a numbered handler, or else the zero command.
-func (m moment) furtherAudit() compose.Audit {
+func (m moment) furtherAudit() machine.Audit {
 	command, _ := m.action().(sim.Command)
-	if audit, _ := command.Event.(compose.Audit); audit.With != plan.AuditRoute && plan.IsAudit(audit.With) {
+	if audit, _ := command.Event.(machine.Audit); audit.With != plan.AuditRoute && plan.IsAudit(audit.With) {
 		return audit
 	}
-	return compose.Audit{}
+	return machine.Audit{}
 }
 
 // dropFurtherAuditOf removes the further audit of a route that is about to go, if it has one.

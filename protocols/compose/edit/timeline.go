@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"quorumlab/protocols/compose"
+	"quorumlab/protocols/compose/internal/machine"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/scenario"
@@ -52,7 +52,7 @@ func (m moment) timed() bool { return m.At != nil && m.action() != nil }
 
 func (m moment) startsAudit() bool {
 	command, _ := m.action().(sim.Command)
-	_, is := command.Event.(compose.Audit)
+	_, is := command.Event.(machine.Audit)
 	return is
 }
 

@@ -239,10 +239,10 @@ func (o *oracle) readBack() string {
 	places, paid := o.places(), strings.Contains(o.design, " charge ")
 	links, stored := map[string]sim.Op{}, 0
 	for _, op := range o.world.Ops() {
-		id, route := compose.RequestID(op.ID), op.In.(compose.Visit).Route
+		id, route := machine.RequestID(op.ID), op.In.(machine.Visit).Route
 		c, confirmed := op.Out.(machine.Confirmed)
 		if route == "follow" {
-			if link, ok := links[c.Key]; confirmed && ok && link.Return < op.Call && c.Value != compose.RequestID(link.ID) {
+			if link, ok := links[c.Key]; confirmed && ok && link.Return < op.Call && c.Value != machine.RequestID(link.ID) {
 				return id + " missed the link " + c.Key
 			}
 			continue
@@ -284,7 +284,7 @@ func (o *oracle) brokenLimit(end engine.Time) string {
 	var accepted []engine.Time
 	others, slow, start := 0, 0, o.world.Ops()[0].CallAt
 	for _, op := range o.world.Ops() {
-		if op.In.(compose.Visit).Route == "flood" {
+		if op.In.(machine.Visit).Route == "flood" {
 			if op.Succeeded() {
 				accepted = append(accepted, op.CallAt)
 			}

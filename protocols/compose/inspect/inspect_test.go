@@ -151,7 +151,7 @@ func TestEveryPathHoldsItsOwnWritesAndNoOthers(t *testing.T) {
 	var paths []*Path
 	for _, op := range r.rec.Head().Ops() {
 		if isVisit(&op) {
-			paths = append(paths, r.path(compose.RequestID(op.ID), end))
+			paths = append(paths, r.path(machine.RequestID(op.ID), end))
 		}
 	}
 	onDisk := map[string][]string{} // by ID: "log.n2 partition 0 at offset 7"
@@ -231,7 +231,7 @@ func TestAPathEndsAtTheGivenEventAndFollowsAChangedRun(t *testing.T) {
 	if r.expect(p, "confirmation", "^log.n2 replicates it", "consumes it"); strings.Contains(textOf(p), "truncates") {
 		t.Errorf("the path comes from the old run:\n%s", textOf(p))
 	}
-	for _, bad := range []string{"", "o0", "o017", "17", "o99999", "o99999999999999999999", compose.RequestID(1) + " "} {
+	for _, bad := range []string{"", "o0", "o017", "17", "o99999", "o99999999999999999999", machine.RequestID(1) + " "} {
 		if _, err := r.Path(bad, r.end()); err == nil || !strings.Contains(err.Error(), "go from o1 to") {
 			t.Errorf("Path(%q): got the error %v", bad, err)
 		}
@@ -252,7 +252,7 @@ func TestResultsAreNotMeasuredBeforeTheAudit(t *testing.T) {
 		}
 	}
 	after, _ := ResultsOf(r.rec.Head())
-	if audited := ops[len(ops)-1].Out.(compose.Audited); len(r.count("lost").IDs) != audited.Lost || after.Confirmed != audited.Checked || r.count("lost").Route != "order" {
+	if audited := ops[len(ops)-1].Out.(machine.Audited); len(r.count("lost").IDs) != audited.Lost || after.Confirmed != audited.Checked || r.count("lost").Route != "order" {
 		t.Errorf("the results are %+v, and the audit's are %+v", after, audited)
 	}
 }

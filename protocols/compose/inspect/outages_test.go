@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/protocols/compose"
+	"quorumlab/protocols/compose/internal/machine"
 )
 
 func TestAPathShowsTheCrashesThatItsCallMet(t *testing.T) {
@@ -26,7 +26,7 @@ func TestAPathShowsTheCrashesThatItsCallMet(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			r := play(t, "system seed=1 latency=50ms\npart db "+c.part+"\nservice api\n  on order\n    "+c.call+
 				"\nvisitors people\n  on order\n    ask api order\nat 3s load people.1 visit order every=200ms count=1\n"+c.faults+"\nrun 20s\n")
-			p := r.path(compose.RequestID(1), r.end())
+			p := r.path(machine.RequestID(1), r.end())
 			var got []string
 			for _, s := range p.Steps {
 				if s.Key && strings.Contains(s.Text, " crashes") {

@@ -10,6 +10,7 @@ import (
 
 	"quorumlab/protocols/compose"
 	"quorumlab/protocols/compose/inspect"
+	"quorumlab/protocols/compose/internal/machine"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
@@ -27,14 +28,14 @@ type readBack struct {
 	byKey  map[string][]*sim.Op
 }
 
-func idOf(o *sim.Op) string { return compose.RequestID(o.ID) }
+func idOf(o *sim.Op) string { return machine.RequestID(o.ID) }
 
 func readBackOf(d *design, ops []sim.Op) *readBack {
 	r := &readBack{design: d, visits: map[string][]*sim.Op{}, byID: map[string]*sim.Op{}, rows: map[string]string{}, byKey: map[string][]*sim.Op{}}
 	for i := range ops {
 		o := &ops[i]
-		visit, _ := o.In.(compose.Visit)
-		confirmed, ok := o.Out.(compose.Confirmed)
+		visit, _ := o.In.(machine.Visit)
+		confirmed, ok := o.Out.(machine.Confirmed)
 		switch {
 		case visit.Route == "book" || visit.Route == "look":
 			r.visits[visit.Route], r.byID[idOf(o)] = append(r.visits[visit.Route], o), o
@@ -130,7 +131,7 @@ func (r *readBack) checkSoundness(c claim) (problems []string) {
 func (r *readBack) checkKeys(c claim) (problems []string) {
 	reported := map[string]int{}
 	for _, id := range slices.Concat(c.counts["double-booked"].IDs, c.counts["overwritten"].IDs) {
-		confirmed, _ := r.byID[id].Out.(compose.Confirmed)
+		confirmed, _ := r.byID[id].Out.(machine.Confirmed)
 		reported[confirmed.Key]++
 	}
 	for key, confirmed := range r.byKey {
@@ -189,7 +190,7 @@ func (r *readBack) checkLosses(c claim) []string {
 func (r *readBack) checkReads(c claim) []string {
 	var empty []string
 	for _, o := range r.visits["look"] {
-		if confirmed, ok := o.Out.(compose.Confirmed); ok && confirmed.Value != "" {
+		if confirmed, ok := o.Out.(machine.Confirmed); ok && confirmed.Value != "" {
 			empty = nil
 			break
 		} else if ok {
@@ -208,7 +209,7 @@ func (r *readBack) checkStaleness(c claim) (problems []string) {
 		return []string{fmt.Sprintf("look reads %q, and whether stale reads are measured is %t", r.looksIn, measured)}
 	}
 	for _, read := range r.visits["look"] {
-		got, ok := read.Out.(compose.Confirmed)
+		got, ok := read.Out.(machine.Confirmed)
 		seen := r.byID[got.Value]
 		missed := func(write *sim.Op) bool {
 			return write.ReturnAt < read.CallAt && (got.Value == "" || seen.Succeeded() && seen.ReturnAt < write.CallAt)
@@ -227,7 +228,7 @@ func (r *readBack) checkStaleness(c claim) (problems []string) {
 
 // saysNo reports whether a client's error can be a refusal. A proxy turns each into the same status.
 func saysNo(o *sim.Op) bool {
-	failed, _ := o.Out.(compose.Failed)
+	failed, _ := o.Out.(machine.Failed)
 	return o.Refused() || slices.ContainsFunc([]string{"23505", "NOT_STORED", "is taken", "429", "says fail", "HTTP 500"}, func(word string) bool {
 		return strings.Contains(failed.Reason, word)
 	})

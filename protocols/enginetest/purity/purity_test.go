@@ -62,14 +62,14 @@ func TestEnginesArePure(t *testing.T) {
 
 // The kernel is held to the same, but for what it is made of.
 func TestTheKernelIsPure(t *testing.T) {
-	ps, err := load(t).Packages(func(path string) bool { f := folder(path); return f == "engine" || f == "sim" })
+	ps, err := load(t).Packages(func(path string) bool { f := folder(path); return f == "engine" || f == "sim" || path == typedPath })
 	if err != nil {
 		t.Fatal(err)
 	}
 	if len(ps) < 3 {
 		t.Fatalf("expected engine, engine/canon and sim, got %d packages", len(ps))
 	}
-	rules := Rules{Imports: append(forEngines(), "reflect", "quorumlab/protocols/sim", "quorumlab/protocols/engine/typed"), Excuses: []Excuse{
+	rules := Rules{Imports: append(forEngines(), "reflect", "quorumlab/protocols/sim", typedPath), Excuses: []Excuse{
 		{"canon", `import "unsafe"`, "codecs run on memory offsets"},
 		{"engine/fieldcache.go", `import "sync"`, "caches parsed struct tags, which depend on the type alone"},
 		{"sim/trace.go", `import "unsafe"`, "sizes of events, for the limit on memory"},

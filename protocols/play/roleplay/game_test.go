@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"quorumlab/protocols/all/core"
+	"quorumlab/protocols/all/registry"
 	"quorumlab/protocols/engine"
 )
 
@@ -206,7 +207,7 @@ func TestTheDebriefCountsUnansweredQuestions(t *testing.T) {
 
 // In round 2 the protocol commits, so an abort at the first timeout is harmless only if another player has aborted the transaction.
 func TestLuckThatAnotherChoiceMadeIsCredited(t *testing.T) {
-	p := core.Named(core.Protocols(), "twophase")
+	p := registry.Named(core.Protocols(), "twophase")
 	credited := map[bool]int{}
 	explore(t, p, fullTable(p, 1, 0), 300, func(*engine.Offer) bool { return true }, func(g *Game) {
 		if unsafe := g.unsafeBut(); len(unsafe) == 1 && len(g.run.violations()) == 0 && unsafe[0].Decision.Name == "doubt" && unsafe[0].key.repeat == 0 {

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"quorumlab/protocols/all/core"
+	"quorumlab/protocols/all/registry"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
@@ -17,7 +18,7 @@ import (
 var paths = flag.Int("paths", 40, "paths to play through each variant of a round; one with no more than that is played exhaustively")
 
 func playable() (all []*engine.Protocol) {
-	return slices.DeleteFunc(core.Engines(core.Protocols()), func(p *engine.Protocol) bool { return p.Roleplay == nil })
+	return slices.DeleteFunc(registry.Engines(core.Protocols()), func(p *engine.Protocol) bool { return p.Roleplay == nil })
 }
 
 func fullTable(p *engine.Protocol, round, variant int) Deal {
@@ -264,7 +265,7 @@ func (f *findings) checkBlame(t *testing.T, g *Game, d *Debrief) (blamed []*choi
 
 // A candidate that hears from a leader of its term gives up, even if that leader was never elected. Its player has to see why.
 func TestAHeartbeatIsShownWhereItChangesItsReceiver(t *testing.T) {
-	p := core.Named(core.Protocols(), "raft-small")
+	p := registry.Named(core.Protocols(), "raft-small")
 	shown, abandoned := 0, 0
 	for variant := range p.Roleplay.Rounds[2].Variants {
 		explore(t, p, fullTable(p, 2, variant), 0, func(o *engine.Offer) bool { return o.Option == "lead" }, func(g *Game) {

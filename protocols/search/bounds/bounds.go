@@ -181,12 +181,6 @@ func ParseFaults(usual engine.Faults, words []engine.Word) (*engine.Faults, erro
 	return f, nil
 }
 
-// IsMistake returns an error unless name is one of the protocol's injectable bugs.
-func IsMistake(p *engine.Protocol, name string) error {
-	_, err := MistakeName(p, name)
-	return err
-}
-
 // MistakeName returns the declared name of the injectable bug that has the given name or alias.
 func MistakeName(p *engine.Protocol, name string) (string, error) {
 	fields, err := engine.Describe(p.Params)

@@ -270,9 +270,5 @@ func fields(form any) ([]Field, error) {
 	return fs, nil
 }
 
-// Linearizable is what a protocol with a model of its clients promises them, as a sentence.
-// Its value is released API, so pages show LinearizableTitle instead.
-const Linearizable = "Some order of the operations explains every answer"
-
-// LinearizableTitle is how pages word that guarantee.
+// LinearizableTitle is the guarantee of a protocol that has a model of its clients, as a sentence.
 const LinearizableTitle = "Client operations are linearizable"

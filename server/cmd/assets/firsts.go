@@ -151,7 +151,6 @@ func figures() ([]wanted, error) {
 	}
 	var listed []wanted
 	unlisted := make(map[string]string) // the scenarios of sandboxes and records, by name
-	var heroMoment string
 	add := func(place string, attributes map[string]string) error {
 		name := attributes["scenario"]
 		text, ok := library.Text(name)
@@ -192,9 +191,6 @@ func figures() ([]wanted, error) {
 			continue
 		}
 		unlisted[name] = sandbox.Text
-		if e.Protocol.Name == catalog.Hero {
-			heroMoment = sandbox.At
-		}
 		if err := add(catalog.InPlayer, map[string]string{"scenario": name, "controls": "full", "sandbox": "", "at": sandbox.At}); err != nil {
 			return nil, err
 		}
@@ -213,10 +209,6 @@ func figures() ([]wanted, error) {
 				return nil, err
 			}
 		}
-	}
-	hero := map[string]string{"scenario": catalog.SandboxName(catalog.Hero), "controls": "hero", "sandbox": "", "at": heroMoment, "more": "/play/" + catalog.Hero}
-	if err := add(catalog.AsHero, hero); err != nil {
-		return nil, err
 	}
 	for _, at := range []string{home.Opening, home.Pause} {
 		if err := add(home.Place, home.Attributes(at)); err != nil {

@@ -45,15 +45,7 @@ type AssignWords struct {
 	Retention, ForClass         string
 	Create, NoScript            string
 	Yours, YoursAbout           string
-
-	// Deprecated: Only the deprecated page [Teach] shows these.
-	Homework, HomeworkAbout, Results, ResultsAbout string
-	// Deprecated: Only the deprecated page [Teach] shows these.
-	HomeworkText, ResultsText []string
 }
-
-// AssignOrEnglish returns the text of the teacher's form, or the English text if these Words have none.
-func (w *Words) AssignOrEnglish() *AssignWords { return cmp.Or(w.Assign, englishAssign()) }
 
 // assignPath leads to the form, with work preselected.
 func assignPath(work string) string { return "/assignments?" + url.Values{"work": {work}}.Encode() }
@@ -92,19 +84,6 @@ func englishAssign() *AssignWords {
 		NoScript:   "Turn on JavaScript to create an assignment.",
 		Yours:      "Your assignments",
 		YoursAbout: "Only this browser has this list. On another device, open an assignment’s teacher link to add it there.",
-
-		Homework:      "Homework",
-		HomeworkAbout: "Assign a lab, lesson or design exercise, built in or your own, with a deadline and one link.",
-		HomeworkText: []string{
-			"Students open the link, work on the usual page, press “Hand in” and type their name. They get a receipt, and a private link to continue on another device. They can hand in again: the last on-time version counts, and you see the last late one beside it.",
-			"There are no accounts, so save the key file that you get. It has your private teacher link, which opens the results in any browser. A deadline can be up to a year ahead. Work is kept for 180 days after it, unless you or the site administrator change that.",
-		},
-		Results:      "Results",
-		ResultsAbout: "One grid shows every student’s polls, challenges, played rounds and homework.",
-		ResultsText: []string{
-			"Press “Results” in your room, or choose one of your assignments. A cell opens the answer, the code or a replay of the failing run. Hide the names before you project the grid, which also hides written poll answers that you haven’t shown. “Download CSV” saves it for your gradebook, with missing work left blank.",
-			"Your browser grades homework while the results are open, using random seeds that students never see. It ignores any score that a student’s browser reports, and a program that never ends affects only its own grade.",
-		},
 	}
 }
 

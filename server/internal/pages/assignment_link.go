@@ -1,16 +1,9 @@
 package pages
 
-import "cmp"
-
 // AssignmentLinkWords say why an assignment's link doesn't open.
 type AssignmentLinkWords struct {
 	Gone, GoneText string
 	Down, DownText string
-}
-
-// AssignmentLinkOrEnglish returns the words for an assignment's link, in English for a translation that lacks them.
-func (w *Words) AssignmentLinkOrEnglish() AssignmentLinkWords {
-	return cmp.Or(w.AssignmentLink, englishAssignmentLink())
 }
 
 func englishAssignmentLink() AssignmentLinkWords {

@@ -71,22 +71,6 @@ type DesignWords struct {
 	Examples, Exercises string
 	Fix                 string // marks the fixed form of an example
 	Results, Settings   string
-
-	// Deprecated: The page no longer shows these.
-	Next, Boxes, StartFrom, Empty, Targets, WholeRun, Incidents string
-}
-
-// DesignOrEnglish returns the canvas's texts, or the English ones if these Words have none.
-func (w *Words) DesignOrEnglish() DesignWords {
-	d, english := cmp.Or(w.Design, englishDesign()), englishDesign()
-	// A translation may be older than these texts.
-	for text, fallback := range map[*string]string{
-		&d.MyDesigns: english.MyDesigns, &d.FindPart: english.FindPart, &d.View: english.View, &d.Diagram: english.Diagram, &d.Both: english.Both,
-		&d.Examples: english.Examples, &d.Exercises: english.Exercises, &d.Fix: english.Fix, &d.Results: english.Results, &d.Settings: english.Settings,
-	} {
-		*text = cmp.Or(*text, fallback)
-	}
-	return d
 }
 
 func englishDesign() DesignWords {
@@ -98,19 +82,12 @@ func englishDesign() DesignWords {
 		Limits:      "A lab for correctness and failure behavior at up to about 200 requests a second, not a capacity planner.",
 		NoScript:    "The canvas needs JavaScript and WebAssembly.",
 		Loading:     "Loading the engines…",
-		Next:        "Next step",
 		Add:         "Add",
 		AddPart:     "Add a part",
-		Boxes:       "Edit",
 		Run:         "The run",
-		StartFrom:   "Start from…",
-		Empty:       "An empty design",
 		New:         "New",
 		Undo:        "Undo",
 		Redo:        "Redo",
-		Targets:     "Targets",
-		WholeRun:    "over the whole run",
-		Incidents:   "Incidents",
 		Text:        "Text",
 		TextNote:    "The diagram edits these lines, and so can you.",
 		Reference:   "Syntax",

@@ -23,8 +23,7 @@ type Frame struct {
 	Asks        bool   // it has the finder
 	Words       *Words
 	Marks       Marks
-	Firsts      Firsts
-	LoadFirst   func(key string) (First, bool) // finds what Firsts lacks; may be nil
+	LoadFirst   func(key string) (First, bool) // by catalog.FirstKey; may be nil
 	Thumbnails  map[string]string              // SVG, by catalog.ProtocolThumbnail or catalog.LessonThumbnail; any may be missing
 	Files       Files
 	Styles      []string // addresses of what it loads beside quorumlab.css
@@ -108,27 +107,10 @@ type Firsts map[string]First
 
 // firstPicture finds a first picture by its catalog.FirstKey.
 func (f Frame) firstPicture(key string) (First, bool) {
-	if x, ok := f.Firsts[key]; ok || f.LoadFirst == nil {
-		return x, ok
+	if f.LoadFirst == nil {
+		return First{}, false
 	}
 	return f.LoadFirst(key)
-}
-
-// Home is the front page of a server whose Config.Story is not set.
-type Home struct {
-	Frame
-	Hero      catalog.Protocol // its sandbox runs beside the headline; if it has none, Figure is shown instead
-	Figure    catalog.Scenario // stands there live; without a name when there is none
-	Protocol  catalog.Protocol // the figure's
-	At        string           // the moment that the figure shows first, as a scenario writes it: "393ms"
-	Path      []catalog.Lesson
-	Protocols []catalog.Protocol
-	Games     []catalog.Game
-
-	// Lines embed the figure in another page. If Lines.Tag is set, the page ends with a section that shows it.
-	//
-	// Deprecated: Use [Embedding], to which the home page links.
-	Lines Lines
 }
 
 // Find is the finder with what it answers.
@@ -234,14 +216,6 @@ type Embed struct {
 	Show     string // the parts of the sandbox page to show; "" for the default
 	Settings string // changes to the cluster line
 	Clocks   string // "lamport" or "vector"; "" for none
-}
-
-// Protocols is all references.
-//
-// Deprecated: Use [List]. Each system has its reference as a tab.
-type Protocols struct {
-	Frame
-	Protocols []catalog.Protocol
 }
 
 // Reference is what one protocol declares.

@@ -2,7 +2,7 @@ package pages
 
 // English is the site in English.
 func English() *Words {
-	return withDeprecated(&Words{
+	return &Words{
 		Lang:      "en",
 		Site:      englishSite(),
 		Home:      englishHome(),
@@ -28,12 +28,13 @@ func English() *Words {
 		Design:    englishDesign(),
 		Roles:     englishRoles(),
 		Assign:    englishAssign(),
+		Static:    englishStatic(),
 		Header:    englishHeader(),
 		Related:   englishRelated(),
 		Results:   englishResults(),
 
 		AssignmentLink: englishAssignmentLink(),
-	})
+	}
 }
 
 func englishSite() SiteWords {
@@ -61,8 +62,6 @@ func englishSite() SiteWords {
 		Scenario:    "Edit scenario",
 		Link:        "Link to this moment",
 		Keys:        "Legend and shortcuts",
-		Room:        "Room",
-		OpenRoom:    "Open a room from here",
 		Footer:      "No account, no tracking. Your work stays in this browser until you share it or hand it in.",
 		Licenses:    "Licenses",
 		Minutes:     Plural{"{n} min", "{n} min"},
@@ -74,18 +73,11 @@ func englishSite() SiteWords {
 
 func englishHome() HomeWords {
 	return HomeWords{
-		Description:        "Run Raft, Paxos, Kafka, Dynamo and more in your browser. Raft is the real etcd/raft library; the other engines are models.",
-		HeadingOne:         "Break a distributed system.",
-		HeadingTwo:         "Rewind. See why.",
-		Lede:               "The leader of this five-node Raft cluster just crashed. Press Play to watch the election.",
-		EngineBefore:       "This is",
-		EngineAfter:        ": the real etcd/raft library, compiled to WebAssembly. The other engines are models.",
-		LessonsHeading:     "Learn",
-		AllLessons:         "All lessons",
-		AllPlaygrounds:     "All systems",
-		PlaygroundsHeading: "Explore",
-		PlaygroundsAbout:   "Crash nodes, partition the network and inject bugs. Raft runs the real etcd/raft library; the other engines are models.",
-		Embed:              "Embed a figure in your page",
+		Description:    "Run Raft, Paxos, Kafka, Dynamo and more in your browser. Raft is the real etcd/raft library; the other engines are models.",
+		HeadingOne:     "Break a distributed system.",
+		HeadingTwo:     "Rewind. See why.",
+		AllLessons:     "All lessons",
+		AllPlaygrounds: "All systems",
 	}
 }
 

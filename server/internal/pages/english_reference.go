@@ -2,13 +2,9 @@ package pages
 
 func englishReference() ReferenceWords {
 	return ReferenceWords{
-		IndexTitle:        "Protocols",
-		IndexDescription:  "Reference pages for every protocol: roles, messages, commands, parameters, invariants and fault model.",
-		IndexLede:         "Each reference page lists a protocol’s roles, messages, invariants and fault model, generated from the same declarations that the player uses. Raft runs the real etcd/raft library; the other engines are models.",
 		Title:             "{protocol}: reference",
 		Description:       "Reference for {protocol}: roles, node states, messages, commands, parameters, injectable bugs and invariants.",
 		PlayIt:            "Open the sandbox",
-		AllProtocols:      "All protocols",
 		Contents:          "On this page",
 		SystemModel:       "System model",
 		World:             "Fault model",

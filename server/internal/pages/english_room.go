@@ -43,25 +43,9 @@ func englishTeach() TeachWords {
 	return TeachWords{
 		Title:       "Teach a class",
 		Description: "Teach a whole term under one code: a class plan for every topic, one live cluster on your students’ phones, homework and a gradebook.",
-		Lede:        "Create a room and your whole class shares one live cluster on their phones. Then assign homework with one link, and download the results.",
-		OpenWith:    "Teach without a plan",
 
-		Rooms:      "Your rooms",
-		RoomsAbout: "This list is private to this browser, which stores your teacher credentials.",
-
-		Before:      "Before class",
-		BeforeAbout: "Setup takes 10 minutes, once. Phones only need a browser from 2024 or later.",
-		Steps: []string{
-			"Start the server on a computer that the phones can reach. Plain HTTP works, so you don’t need a certificate.",
-			"Open this page on your own phone. If it doesn’t load, the Wi-Fi probably uses client isolation, as many school networks do. Use a hotspot, your own router or a public server instead.",
-			"Open a class plan and press “Start class” to create a room. Scan the QR code with your phone to try joining.",
-			"Press “Projector” in the Class drawer, and move that window to the projector. It follows your view and doesn’t count as a participant. On another computer, open the join link and choose “Projector view”.",
-		},
-		OnYourOwn:     "On your own computer, on the same Wi-Fi as the phones",
-		OnAServer:     "On a server with a domain name",
 		AddressesHere: "Phones can reach this server at",
 		NoAddress:     "Other devices can’t reach this server with its current settings.",
-		Told:          "Each phone downloads 2 MB, once, when it first joins. With 60 phones this can take a minute, so have students join while you talk.",
 
 		Plan:      "A 90-minute class",
 		PlanAbout: "The whole class uses one room and one join code. The blue button in the Class drawer is always the plan’s next step.",
@@ -162,78 +146,8 @@ func englishTeach() TeachWords {
 		PlaysRoles:    "splits into tables. Each student plays one node and makes its decisions, seeing only what that node knows. The projector shows each table’s progress. When the tables have finished, open the debrief of a round that broke the guarantee and discuss it.",
 		PressRoles:    []string{"Start"},
 
-		Roles:      "Play a node",
-		RolesAbout: "Students make the decisions of two-phase commit, a saga, Raft or Paxos, and see what a wrong one breaks.",
-		RolesText: []string{
-			"In the Class drawer, press “Play a node”, choose a protocol and press “Start”. The class splits into small tables, and each student’s phone shows only what their node knows. Three rounds take about 15 minutes, and you can choose which round comes next.",
-			"The projector shows each table’s progress and whether its rounds were safe, lucky or violated the guarantee. It shows what happened in a round only when you open its debrief. No one holds up a table: the protocol decides for a student who takes a minute or has been offline for 15 seconds.",
-			"The class plans for these four topics include this as a step.",
-		},
-		RolesLink: "Choose a protocol to play",
-		RolesTry:  "Try the rounds yourself",
+		RolesTry: "Try the rounds yourself",
 
-		Votes:      "After a poll",
-		VotesAbout: "Answers are hidden from the class until you close the poll. “Show votes” keeps the correct answer hidden, so you can ask again. “Close poll and play the answer” and “Reveal the answer” show it on every screen, with its explanation. There is no timer, and there are no points for speed.",
-		VoteRules: []Case{
-			{"Under 35% correct", "Play the first half of the run, then ask again."},
-			{"35% to 70% correct", "Have students discuss with a neighbor who disagrees. Ask again, then play the run."},
-			{"Over 70% correct", "Play the run and move on."},
-		},
-		VotesText: []string{
-			"“Record names with answers”, under “Poll” or “Results”, decides whether a new poll is named or anonymous. It starts on in a class’s room. Students are told which kind a poll is before they answer, and that never changes afterward.",
-			"Written answers go only to teachers. Read them after the poll closes, and press “Show” to put one on every screen, without a name.",
-		},
-
-		InTheRoom:      "Teacher controls",
-		InTheRoomAbout: "Press “Class” on any page of your room. The drawer’s tabs are Plan, People and Results.",
-		Doings: []Case{
-			{"Permissions", "Choose who can act on the cluster: only you or everyone. Under People, you can let individual students act, and restrict types of action, such as crashes, to teachers. A room that you open from a class plan starts with only you. In a room opened with “Invite” on any other page, everyone can act and control playback."},
-			{"Control delivery", "Under Expert tools. A node’s messages wait for a student to deliver, delay or drop them. The node runs automatically if that student leaves."},
-			{"Poll", "Use the nodes as options, or write your own. Then play the run, or mark the correct answer under the results."},
-			{"Network vs. clients", "One team gets a limited number of network actions and tries to break an invariant. Everyone else plays the clients."},
-			{"Challenge", "Set a goal that each student tries to reach from the current point in the run. You see who solved it and in how many actions, and can show any attempt to the class."},
-			{"Bring everyone here", "Moves the room to the page that you’re on. The plan keeps its place."},
-			{"Assign", "Creates homework that students open with one link."},
-			{"End session", "Ends the room for everyone. You can still read its results."},
-			{"Switch device", "A one-time code moves you to another device. A recovery file does the same if you lose your computer."},
-			{"Reconnect a student", "If a student loses their device, press their name, then “Transfer code”. The code lets them rejoin under the same name."},
-			{"Remove from room", "A removed student receives no more updates, but still knows the join code. Change the code or lock the room to stop them from rejoining under another name. Everyone else stays connected."},
-			{"Unique nicknames", "No one can use another participant’s nickname or a lookalike. Teachers have a cap icon that a nickname can’t imitate."},
-		},
-
-		Network:      "Connection and server problems",
-		NetworkAbout: "No one needs to reload. Each device shows its connection status.",
-		Failures: []Case{
-			{"A phone sleeps", "When it wakes, it shows when it went inactive and catches up. After 20 seconds away, the student’s node runs automatically until they return."},
-			{"A phone loses Wi-Fi", "It shows the last known state, reports that it is offline and reconnects automatically. Poll answers and challenge attempts are then sent, even after a reload. So are actions from the last 10 seconds. The phone reports anything that came too late."},
-			{"The server stops", "Everyone reconnects automatically when it restarts. No logged action is lost or repeated, and the room’s clock advances by at most 5 seconds."},
-			{"The server’s writes stall", "Devices show “saving”, and actions take effect after a short delay."},
-			{"The server’s disk is full", "New actions are rejected with an explanation. No action is partly applied."},
-			{"A device gets out of sync", "Devices compare a hash of the run. One that differs recomputes the run. If it still differs, the student sees a warning and is flagged in your participant list."},
-		},
-
-		Certain:      "Guarantees",
-		CertainAbout: "Each room is an ordered log of actions, and that log is the source of truth.",
-		CertainText: []string{
-			"An action takes effect once it is in the log. The server writes and syncs it to disk before telling anyone. Every device applies the same actions at the same points in the run, so they all show the same state.",
-			"Rooms survive a server restart. If the server uses an external NATS cluster, rooms are as durable as that cluster: it must sync every write, and 3 NATS servers tolerate the loss of 1.",
-			"A room is deleted some time after the last participant leaves, a week by default. Each room shows its retention period, and your rooms are listed at the top of this page. Until then, you can save the whole session as scenarios to replay in the player.",
-		},
-
-		Privacy:      "Privacy",
-		PrivacyAbout: "The server stores names, room activity and homework.",
-		PrivacyText: []string{
-			"There are no accounts, cookies or tracking. Nicknames, actions and choices at tables are in the room’s log, which everyone in the room can download, so don’t use played rounds for exams. No page makes requests to third-party sites.",
-			"Only teachers can read poll answers and challenge attempts, unless they show them to the class. For an anonymous poll, they see who answered and the totals, so a lone or unanimous answer isn’t secret.",
-			"An assignment stores each student’s name, draft and submissions until about a week after its deletion date. Only you and that student can read a submission, and only the student can read their draft. Grades stay in your browser.",
-			"To delete a student’s data, press their name in the results. In an assignment, that deletes everything. A room’s log is never rewritten, so their old nickname, their actions and anything shown to the class remain until the room is deleted.",
-			"After a room ends, each participant’s browser keeps a copy of its run, including nicknames. A browser keeps the last 5 rooms.",
-			"Nicknames don’t have to be real names, and you can change them.",
-		},
-
-		HomeHeading: "Teach a class",
-		HomeAbout:   "Your whole class shares one live cluster from their phones. Create a room from any run and show the join code. Then assign homework with one link.",
-		HomeJoin:    "Join a room",
-		HomeHow:     "Your classes and all class plans",
+		HomeHow: "Your classes and all class plans",
 	}
 }

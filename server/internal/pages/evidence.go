@@ -39,7 +39,7 @@ var levelIDs = [...]string{
 func (m EvidenceIndex) groups() []levelGroup {
 	groups := make([]levelGroup, len(levelIDs))
 	for level, id := range levelIDs {
-		groups[level] = levelGroup{id: id, words: m.evidenceWords().level(evidence.Level(level))}
+		groups[level] = levelGroup{id: id, words: m.Words.Evidence.level(evidence.Level(level))}
 	}
 	byTitle := func(a, b catalog.Protocol) int {
 		return cmp.Compare(strings.ToLower(a.Title), strings.ToLower(b.Title))
@@ -59,7 +59,7 @@ type caseGroup struct {
 
 // groups separates the protocol's listed scenarios from those that exist only in a record.
 func (m EngineEvidence) groups() []caseGroup {
-	w := m.evidenceWords()
+	w := m.Words.Evidence
 	listed := caseGroup{id: "listed", heading: w.Listed, about: w.ListedAbout}
 	extra := caseGroup{id: "extra", heading: w.Extra, about: w.ExtraAbout}
 	for _, c := range m.Protocol.Evidence.Cases() {
@@ -78,12 +78,9 @@ func (m Play) ShowsRealRuns() bool {
 	return m.Against == "" && !m.Hidden && m.Protocol.RealRuns(m.Scenario) != nil
 }
 
-// evidenceWords falls back to English for a translation that lacks these words.
-func (f Frame) evidenceWords() EvidenceWords { return cmp.Or(f.Words.Evidence, englishEvidence()) }
-
 // evidenceLabel is an engine's evidence in a few words: "Modeled on a paper", "12 scenarios checked against RabbitMQ 4.2.5".
 func (f Frame) evidenceLabel(p catalog.Protocol) string {
-	w := f.evidenceWords()
+	w := f.Words.Evidence
 	if !p.Evidence.Checked() {
 		return w.level(p.Evidence.Level()).Name
 	}
@@ -101,7 +98,7 @@ func verdictClass(v conformance.Verdict) string {
 	return "dim"
 }
 
-// EvidenceWords is the text of the evidence pages and of the links to them. If it is the zero value, pages use the text in [English].
+// EvidenceWords is the text of the evidence pages and of the links to them.
 type EvidenceWords struct {
 	Title, Description, Lede string
 	Levels                   string // the accessible name of the links to the levels

@@ -15,7 +15,7 @@ import (
 // about introduces the search, and says where it runs.
 func (m Find) about() string {
 	if m.Static {
-		return m.staticWords().Search
+		return m.Words.Static.Search
 	}
 	return m.Words.Find.About
 }
@@ -59,7 +59,7 @@ func (m Find) Bundle(ctx context.Context, f *catalog.Finder) (sitesearch.Bundle,
 }
 
 func (m Find) listingWords(r *fragments) sitesearch.Words {
-	w := m.findWords()
+	w := m.Words.Find
 	return sitesearch.Words{
 		One: w.Answers.One, Many: w.Answers.Other, Nothing: w.Nothing, Partial: w.Partial, Uncovered: w.Uncovered, Planned: w.Coming,
 		Closest: w.Closest, Corrected: w.Taken, Suggestions: r.render(m.suggestions()),

@@ -35,18 +35,10 @@ func (m Glossary) groups() []letterGroup {
 	return groups
 }
 
-// glossaryWords returns the glossary's text, or the English text if the program's Words have none.
-func (f Frame) glossaryWords() GlossaryWords {
-	if f.Words.Glossary == (GlossaryWords{}) {
-		return englishGlossary()
-	}
-	return f.Words.Glossary
-}
-
 // figureTitle returns the text of a link to a term's figure.
 func (f Frame) figureTitle(link *catalog.FigureLink) string {
 	if link.Run != nil {
 		return link.Run.Title()
 	}
-	return Put(f.glossaryWords().InLesson, "lesson", link.Lesson.Name)
+	return Put(f.Words.Glossary.InLesson, "lesson", link.Lesson.Name)
 }

@@ -38,9 +38,6 @@ type LabsWords struct {
 	HasErrors, HasErrorsText string
 }
 
-// LabsOrEnglish returns the words of the lab pages, in English for a translation that lacks them.
-func (w *Words) LabsOrEnglish() LabsWords { return cmp.Or(w.Labs, englishLabs()) }
-
 // LabIndex is the list of labs.
 type LabIndex struct {
 	Frame

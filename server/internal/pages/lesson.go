@@ -73,7 +73,7 @@ func (m Lesson) pieces() []piece {
 		case *lesson.Question:
 			id, text = "questions", m.said().Questions
 		case *lesson.Exercise:
-			id, text = "exercise", m.outlineWords().Exercise
+			id, text = "exercise", m.Words.Outline.Exercise
 		case *lesson.Model:
 			id, text = "left-out", m.said().LeftOut
 		}

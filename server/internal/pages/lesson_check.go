@@ -3,7 +3,6 @@ package pages
 import (
 	"strconv"
 
-	"quorumlab/server/catalog/reference"
 	"quorumlab/server/lesson"
 )
 
@@ -15,15 +14,7 @@ func (m Lesson) searchResult(f *lesson.Find) string {
 	if f.Breaks() == "" {
 		return Put(m.said().ComesNothing, "states", withCommas(f.States))
 	}
-	return Put(m.said().ComesBroken, "steps", strconv.Itoa(f.Steps), "promise", violatedTitle(f))
-}
-
-// violatedTitle returns the title of the invariant that the search finds a counterexample to.
-func violatedTitle(f *lesson.Find) string {
-	if title := f.Promise(); title != reference.Linearizable {
-		return title
-	}
-	return reference.LinearizableTitle
+	return Put(m.said().ComesBroken, "steps", strconv.Itoa(f.Steps), "promise", f.Promise())
 }
 
 func findID(f *lesson.Find) string { return "find-" + strconv.Itoa(f.Number) }

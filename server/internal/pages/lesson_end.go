@@ -1,7 +1,6 @@
 package pages
 
 import (
-	"cmp"
 	"slices"
 
 	"quorumlab/server/lesson"
@@ -27,8 +26,6 @@ func englishOutline() OutlineWords {
 		Practice:    "Practice with an interview question",
 	}
 }
-
-func (m Lesson) outlineWords() OutlineWords { return cmp.Or(m.Words.Outline, englishOutline()) }
 
 // keyTerms returns the glossary entries that the lesson introduces.
 func (m Lesson) keyTerms() []lesson.Term {

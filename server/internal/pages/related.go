@@ -1,8 +1,6 @@
 package pages
 
 import (
-	"cmp"
-
 	"quorumlab/server/catalog"
 	"quorumlab/server/internal/content/labs"
 	"quorumlab/server/lesson"
@@ -16,7 +14,7 @@ type Related struct {
 	Questions []*interview.Question
 }
 
-// RelatedWords is the text of those links. If it is the zero value, pages use the text in [English].
+// RelatedWords is the text of those links.
 type RelatedWords struct {
 	Heading          string
 	Lesson, Question string // {title}
@@ -26,8 +24,6 @@ type RelatedWords struct {
 func englishRelated() RelatedWords {
 	return RelatedWords{Heading: "Learn more", Lesson: "Lesson: {title}", Question: "Interview: {title}", More: Plural{"1 more", "{n} more"}}
 }
-
-func (f Frame) relatedWords() RelatedWords { return cmp.Or(f.Words.Related, englishRelated()) }
 
 func (r Related) empty() bool { return len(r.Lessons)+len(r.Labs)+len(r.Questions) == 0 }
 
@@ -44,12 +40,12 @@ type relatedLink struct {
 }
 
 func (f Frame) relatedLinks(r Related) (links []relatedLink) {
-	w := f.relatedWords()
+	w := f.Words.Related
 	for _, l := range r.Lessons {
 		links = append(links, relatedLink{"lesson", "/lessons/" + l.ID, Put(w.Lesson, "title", l.Name), l.Minutes})
 	}
 	for _, l := range r.Labs {
-		links = append(links, relatedLink{"lab", LabPath(l.ID), Put(f.Words.LabsOrEnglish().Named, "title", l.Title), l.Minutes})
+		links = append(links, relatedLink{"lab", LabPath(l.ID), Put(f.Words.Labs.Named, "title", l.Title), l.Minutes})
 	}
 	for _, q := range r.Questions {
 		links = append(links, relatedLink{"interview", "/interview/" + q.ID, Put(w.Question, "title", lesson.Plain(q.Head.Asked.Source)), 0})

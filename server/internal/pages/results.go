@@ -1,7 +1,5 @@
 package pages
 
-import "cmp"
-
 // Results is a teacher's grid of students by polls, challenges, played rounds and assignments. It has either a room's
 // join code or an assignment's ID.
 type Results struct {
@@ -24,9 +22,6 @@ type ResultsWords struct {
 	Assign             string
 	Loading, NoScript  string
 }
-
-// ResultsOrEnglish returns the text of the results page, or the English text if these Words have none.
-func (w *Words) ResultsOrEnglish() ResultsWords { return cmp.Or(w.Results, englishResults()) }
 
 func englishResults() ResultsWords {
 	return ResultsWords{

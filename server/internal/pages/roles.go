@@ -1,10 +1,6 @@
 package pages
 
-import (
-	"cmp"
-
-	"quorumlab/server/catalog"
-)
+import "quorumlab/server/catalog"
 
 // Games lists the protocols whose nodes people can play.
 type Games struct {
@@ -38,9 +34,6 @@ type RolesWords struct {
 	Others, Lesson       string // {title} in Lesson
 	BeANode, Pitch       string // for links from other pages; {protocol} in BeANode
 }
-
-// RolesOrEnglish returns the text of "Play a node", or the English text if these Words have none.
-func (w *Words) RolesOrEnglish() RolesWords { return cmp.Or(w.Roles, englishRoles()) }
 
 // Describe summarizes a game for search engines and link previews.
 func (w RolesWords) Describe(g catalog.Game) string {

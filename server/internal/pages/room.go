@@ -46,17 +46,6 @@ func (w *DoorWords) spelled(code string) string {
 	return strings.Join(groups, " · ")
 }
 
-// Teach is how a class is taught with rooms.
-//
-// Deprecated: The site no longer serves this page. /teach is the teacher's desk, and /setup the guide.
-type Teach struct {
-	Frame
-	Addresses []string // at which phones find this site
-	Told      bool     // whether the server was told its address
-	Plan      []Stage
-	Parts     []catalog.Part // each lesson has a plan of its own
-}
-
 // TeachLesson is a class on one lesson.
 type TeachLesson struct {
 	Frame
@@ -87,11 +76,6 @@ type Stage struct {
 
 	Branch    string          // of the scenario; "" for main
 	Challenge *StageChallenge // what everyone tries, if anything
-
-	// Figure names the figure of the lesson that the class looks at. Part takes precedence.
-	//
-	// Deprecated: Set Part to "fig-" and the name.
-	Figure string
 }
 
 // A StageChallenge is the members of a room's challenge entry, as package roomlog describes them.
@@ -134,11 +118,8 @@ func (s *Stage) run() string {
 
 // Page is that of a stage's lesson, at what the class looks at.
 func (s *Stage) Page() string {
-	switch {
-	case s.Part != "":
+	if s.Part != "" {
 		return "/lessons/" + s.Lesson + "#" + s.Part
-	case s.Figure != "":
-		return "/lessons/" + s.Lesson + "#fig-" + s.Figure
 	}
 	return "/lessons/" + s.Lesson
 }

@@ -1,7 +1,5 @@
 package pages
 
-import "cmp"
-
 // StaticWords are the texts that only an exported site shows.
 type StaticWords struct {
 	NoRooms      string
@@ -13,11 +11,6 @@ type StaticWords struct {
 	CORS         string // on /embed
 	Search       string // on /find, before a query
 }
-
-func (f Frame) staticWords() StaticWords { return f.Words.StaticOrEnglish() }
-
-// StaticOrEnglish returns the texts of an exported site, or the English ones if these Words have none.
-func (w *Words) StaticOrEnglish() StaticWords { return cmp.Or(w.Static, englishStatic()) }
 
 func englishStatic() StaticWords {
 	return StaticWords{

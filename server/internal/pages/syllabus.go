@@ -30,14 +30,6 @@ type SyllabusWords struct {
 	NoLesson                 string
 }
 
-// SyllabusWords returns the syllabus's text, or the English text if w has none.
-func (w *Words) SyllabusWords() SyllabusWords {
-	if w.Syllabus == (SyllabusWords{}) {
-		return englishSyllabus()
-	}
-	return w.Syllabus
-}
-
 // courseWeeks groups the lessons of path by week of the syllabus. It omits empty weeks, and returns the lessons of no week as rest.
 func courseWeeks(path []catalog.Lesson) (weeks []catalog.Part, rest []catalog.Lesson) {
 	weeks = make([]catalog.Part, len(syllabus.Weeks))
@@ -63,7 +55,7 @@ func (f Frame) weekTitle(i int, week catalog.Part) string {
 }
 
 func (f Frame) chapterTitle(n int) string {
-	return Put(f.Words.SyllabusWords().Chapter, "number", strconv.Itoa(n), "title", syllabus.Chapters[n-1])
+	return Put(f.Words.Syllabus.Chapter, "number", strconv.Itoa(n), "title", syllabus.Chapters[n-1])
 }
 
 func chapterID(n int) string { return "chapter-" + strconv.Itoa(n) }

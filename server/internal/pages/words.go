@@ -56,39 +56,17 @@ type SiteWords struct {
 	Copy, Copied                          string
 	FirstFrame                            string // what a figure shows at first, in words: the list of that, for the ear
 	Scenario, Link, Keys                  string // what the player's bar opens
-	// Deprecated: The button is now [SandboxWords.Invite].
-	Room, OpenRoom   string
-	Footer           string
-	Licenses, Source string
-	Minutes          Plural
-	And              string // before the last of several
-	Done, Begun      string
+	Footer                                string
+	Licenses, Source                      string
+	Minutes                               Plural
+	And                                   string // before the last of several
+	Done, Begun                           string
 }
 
 // HomeWords are the front page's.
 type HomeWords struct {
-	Description, HeadingOne, HeadingTwo  string
-	Lede                                 string // what the figure shows at first, and what to press
-	EngineBefore, EngineAfter            string // round the engine's name
-	LessonsHeading                       string
-	AllLessons, AllPlaygrounds           string
-	PlaygroundsHeading, PlaygroundsAbout string
-	Embed                                string
-
-	// LessonsAbout describes the lessons. Pages show it only if it differs from the text in [English].
-	//
-	// Deprecated: The home page presents the next lesson instead.
-	LessonsAbout string
-
-	// Finished counts the finished lessons. Pages show it only if it differs from the text in [English].
-	//
-	// Deprecated: Use LessonsWords.Of.
-	Finished Plural
-
-	// EmbedHeading and EmbedAbout introduce Home.Lines.
-	//
-	// Deprecated: Use Embed.
-	EmbedHeading, EmbedAbout string
+	Description, HeadingOne, HeadingTwo string
+	AllLessons, AllPlaygrounds          string
 }
 
 // FindWords are those of the finder and of its answers.
@@ -103,14 +81,13 @@ type FindWords struct {
 	Page                      string         // likewise
 	Pages                     []catalog.Page // of the site, that can be asked for
 
-	// Each of these defaults to its text in [English] if empty.
 	Definition, Figure string // kinds of result
 	Uncovered          string // {topic}: the site does not cover it
 	Closest            string // follows Uncovered if there are results
 	Partial            string // nothing matches well
 }
 
-// GlossaryWords is the text of the glossary page, apart from the entries. If it is the zero value, pages use the text in [English].
+// GlossaryWords is the text of the glossary page, apart from the entries.
 type GlossaryWords struct {
 	Title, Description string
 	Lede               Plural // by the number of terms
@@ -136,22 +113,6 @@ type LessonsWords struct {
 	Week                        string // {number} {part}
 	OneClass                    string
 	None                        string
-
-	// Lede introduces the list. Pages show it only if it differs from the text in [English].
-	//
-	// Deprecated: Use Description.
-	Lede string
-
-	// Part numbers a topic, with {number}. Pages show it only if it differs from the text in [English].
-	//
-	// Deprecated: Topics are headed by their titles.
-	Part string
-
-	// Needs precedes a lesson's prerequisites, and NeedsNothing says that it has none. Pages show each only if it differs from
-	// the text in [English].
-	//
-	// Deprecated: A lesson's own page and the map list its prerequisites.
-	Needs, NeedsNothing string
 }
 
 // MapWords are those of the map.
@@ -183,42 +144,37 @@ type PlayWords struct {
 	Reference, All, FoundBy         string
 	BeginWith                       string // {run}: leads to a protocol's first
 
-	// Lede introduces the list. Pages show it only if it differs from the text in [English].
-	//
-	// Deprecated: Use Description.
-	Lede string
 }
 
 // ReferenceWords are those of a protocol's reference.
 type ReferenceWords struct {
-	IndexTitle, IndexDescription, IndexLede string
-	Title, Description                      string // {protocol}
-	PlayIt, AllProtocols                    string
-	Contents                                string // the list of the page's own sections, for the ear
-	SystemModel                             string
-	World, WorldAbout                       string
-	Roles, RolesAbout                       string
-	RoleCounts                              string // {min} {max} {default}
-	RoleCount                               string // {n}
-	Outside, OneAtATime                     string
-	Statuses, StatusesAbout, Epoch          string // {epoch}
-	Messages, MessagesAbout                 string
-	Commands, CommandsAbout                 string
-	Decisions, DecisionsAbout               string
-	Options                                 string // {options}
-	Params, ParamsAbout                     string
-	Mistakes, MistakesAbout, SeeMistake     string
-	Always, AlwaysAbout                     string
-	Goals, GoalsAbout                       string
-	Measures, MeasuresAbout, Shared         string
-	Panels, PanelsAbout                     string
-	Surroundings, SurroundingsAbout         string
-	Source, SourceAbout                     string            // {folder}
-	Default                                 string            // {value}
-	Alias, AliasWithUnit                    string            // {key} {unit}
-	AtLeast, AtMost, Between                string            // {min} {max}
-	None                                    string            // in a table, where there is no value
-	Shapes, Intents                         map[string]string // what a mark means, by its name
+	Title, Description                  string // {protocol}
+	PlayIt                              string
+	Contents                            string // the list of the page's own sections, for the ear
+	SystemModel                         string
+	World, WorldAbout                   string
+	Roles, RolesAbout                   string
+	RoleCounts                          string // {min} {max} {default}
+	RoleCount                           string // {n}
+	Outside, OneAtATime                 string
+	Statuses, StatusesAbout, Epoch      string // {epoch}
+	Messages, MessagesAbout             string
+	Commands, CommandsAbout             string
+	Decisions, DecisionsAbout           string
+	Options                             string // {options}
+	Params, ParamsAbout                 string
+	Mistakes, MistakesAbout, SeeMistake string
+	Always, AlwaysAbout                 string
+	Goals, GoalsAbout                   string
+	Measures, MeasuresAbout, Shared     string
+	Panels, PanelsAbout                 string
+	Surroundings, SurroundingsAbout     string
+	Source, SourceAbout                 string            // {folder}
+	Default                             string            // {value}
+	Alias, AliasWithUnit                string            // {key} {unit}
+	AtLeast, AtMost, Between            string            // {min} {max}
+	None                                string            // in a table, where there is no value
+	Shapes, Intents                     map[string]string // what a mark means, by its name
 }
 
 // AboutWords are those of the page about the site itself.

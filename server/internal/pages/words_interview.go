@@ -1,7 +1,5 @@
 package pages
 
-import "cmp"
-
 // InterviewWords holds the text of the interview pages.
 type InterviewWords struct {
 	Title, Description, Lede string
@@ -42,8 +40,4 @@ type InterviewWords struct {
 type DesignExerciseWords struct {
 	Title, About string
 	Passed       string // {n} {all}
-}
-
-func (w *InterviewWords) designWords() DesignExerciseWords {
-	return cmp.Or(w.Designs, englishInterview().Designs)
 }

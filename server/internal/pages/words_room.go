@@ -23,41 +23,25 @@ type DoorWords struct {
 
 // TeachWords are those of the page for teachers.
 type TeachWords struct {
-	Title, Description                        string
-	AddressesHere, NoAddress                  string
-	Plan, PlanAbout                           string
-	Minutes                                   string // {from} {to}
-	TheClass, YouPress, OpensRoom             string
-	YouAsk, Right, ToReach                    string
-	Stages                                    []Stage
-	Plans, PlansAbout                         string // a class on each lesson
-	PlanOf, PlanOfAbout                       string // {lesson}
-	Foretells, TriesHeading, Tries            string // what the class does; {ask}
-	PlanBegins                                string
-	VotesThenSees                             string // what it does where no single run shows the answer
-	PressInvite, PressNext                    string
-	PressVote, PressReveal, PressTry          []string
-	Incident                                  string // {number}
-	OnCall                                    string // what the class does
-	PressIncident                             []string
-	RolesHeading, PlaysRoles                  string // the stage at tables, and what the class does there
-	PressRoles                                []string
-	RolesTry                                  string
-	HomeHeading, HomeAbout, HomeJoin, HomeHow string // on the front page
-
-	// Deprecated: Only the deprecated page [Teach] shows these.
-	Lede, OpenWith, Rooms, RoomsAbout, Before, BeforeAbout, OnYourOwn, OnAServer, Told, Roles, RolesAbout, RolesLink string
-	// Deprecated: Only the deprecated page [Teach] shows these.
-	Votes, VotesAbout, InTheRoom, InTheRoomAbout, Network, NetworkAbout, Certain, CertainAbout, Privacy, PrivacyAbout string
-	// Deprecated: Only the deprecated page [Teach] shows these.
-	Steps, RolesText, VotesText, CertainText, PrivacyText []string
-	// Deprecated: Only the deprecated page [Teach] shows these.
-	VoteRules, Doings, Failures []Case
-	// Deprecated: Plans stay in the room, so these are not shown.
-	Sees, SeesThenVotes, PressRoom string
-	// Deprecated: Plans stay in the room, so these are not shown.
-	PressLesson, PressLook, PressSaw []string
+	Title, Description               string
+	AddressesHere, NoAddress         string
+	Plan, PlanAbout                  string
+	Minutes                          string // {from} {to}
+	TheClass, YouPress, OpensRoom    string
+	YouAsk, Right, ToReach           string
+	Stages                           []Stage
+	Plans, PlansAbout                string // a class on each lesson
+	PlanOf, PlanOfAbout              string // {lesson}
+	Foretells, TriesHeading, Tries   string // what the class does; {ask}
+	PlanBegins                       string
+	VotesThenSees                    string // what it does where no single run shows the answer
+	PressInvite, PressNext           string
+	PressVote, PressReveal, PressTry []string
+	Incident                         string // {number}
+	OnCall                           string // what the class does
+	PressIncident                    []string
+	RolesHeading, PlaysRoles         string // the stage at tables, and what the class does there
+	PressRoles                       []string
+	RolesTry                         string
+	HomeHow                          string
 }
-
-// A Case is something that may be, and what then is so or is to be done.
-type Case struct{ When, Then string }

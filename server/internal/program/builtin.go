@@ -11,6 +11,7 @@ import (
 	"quorumlab/lessons"
 	"quorumlab/protocols"
 	"quorumlab/protocols/all"
+	"quorumlab/protocols/all/registry"
 	"quorumlab/protocols/scenario"
 	"quorumlab/server/assets"
 	"quorumlab/server/catalog"
@@ -47,7 +48,7 @@ func (m *Main) buildCatalog() (*catalog.Catalog, error) {
 		ps = append(ps, p)
 	}
 	for _, o := range m.own {
-		p, err := m.catalogEntry(all.Entry{Protocol: o.Protocol, Module: assets.Own}, o.folder, o.doc, o.files)
+		p, err := m.catalogEntry(registry.Entry{Protocol: o.Protocol, Module: assets.Own}, o.folder, o.doc, o.files)
 		if err != nil {
 			return nil, fmt.Errorf("%s: %w", o.folder, err)
 		}
@@ -62,7 +63,7 @@ func (m *Main) buildCatalog() (*catalog.Catalog, error) {
 }
 
 // catalogEntry builds a protocol's catalog entry from its declaration, documentation and scenario files.
-func (m *Main) catalogEntry(e all.Entry, folder, doc string, files fs.FS) (catalog.Protocol, error) {
+func (m *Main) catalogEntry(e registry.Entry, folder, doc string, files fs.FS) (catalog.Protocol, error) {
 	p := catalog.Protocol{Name: e.Protocol.Name, Title: e.Protocol.Title, About: e.Protocol.About, Module: e.Module, Folder: folder, Sandbox: catalog.SandboxOf(e.Protocol)}
 	basis := evidence.Basis{Level: evidence.Unclassified}
 	if e.Module == assets.Own {

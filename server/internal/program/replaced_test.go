@@ -242,7 +242,7 @@ func servedInProcess(t *testing.T, c *catalog.Catalog) string {
 	if err := errors.Join(err, errFiles); err != nil {
 		t.Fatal(err)
 	}
-	s, errServer := server.New(server.Config{Catalog: c, Lessons: course, Interview: questions, Preparer: pending, Assets: files, Log: slog.New(slog.DiscardHandler)})
+	s, errServer := server.New(server.Config{Catalog: c, Lessons: course, Interview: questions, Preparer: pending.prepare, Assets: files, Log: slog.New(slog.DiscardHandler)})
 	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err := errors.Join(err, errServer); err != nil {
 		t.Fatal(err)

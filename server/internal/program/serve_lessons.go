@@ -15,8 +15,8 @@ import (
 // would double the start-up time, so it runs on a text's first request.
 type pendingTells map[*lesson.Lesson]func() error
 
-// Prepare calls Tell once for a built-in text, and ignores others.
-func (p pendingTells) Prepare(l *lesson.Lesson) {
+// prepare calls Tell once for a built-in text, and ignores others.
+func (p pendingTells) prepare(l *lesson.Lesson) {
 	if once, ok := p[l]; ok && once() != nil {
 		panic(fmt.Sprintf("a built-in lesson is invalid, which the tests of package lessons rule out: %v", once()))
 	}

@@ -7,7 +7,6 @@ import (
 	"net"
 	"testing"
 
-	"quorumlab/protocols/all"
 	"quorumlab/protocols/enginetest/prereq"
 	server "quorumlab/server/app"
 	"quorumlab/server/assets"
@@ -20,13 +19,13 @@ func TestPagesAreTheSameWhetherLessonsArePreparedOnDemandOrAtTheStart(t *testing
 	start := func(eager bool) (site string, paths []string) {
 		c, questions, pending, err := builtinTexts()
 		if err == nil && eager {
-			pending, err = nil, errors.Join(c.Tell(all.Protocol), questions.Tell(all.Protocol))
+			pending, err = nil, pending.check()
 		}
 		if err := errors.Join(err, errFiles, errCatalog); err != nil {
 			t.Fatal(err)
 		}
 		s, errServer := server.New(server.Config{
-			Catalog: playable, Lessons: c, Interview: questions, Preparer: pending, Assets: files, URL: "https://quorumlab.example", Log: slog.New(slog.DiscardHandler),
+			Catalog: playable, Lessons: c, Interview: questions, Preparer: pending.prepare, Assets: files, URL: "https://quorumlab.example", Log: slog.New(slog.DiscardHandler),
 		})
 		listener, err := net.Listen("tcp", "127.0.0.1:0")
 		if err := errors.Join(err, errServer); err != nil {

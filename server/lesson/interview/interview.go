@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/protocols/engine"
 	"quorumlab/server/lesson"
 )
 
@@ -86,16 +85,6 @@ func Load(files fs.FS) (*Bank, error) {
 		}
 	}
 	return b, problems.Err()
-}
-
-// Tell calls [lesson.Lesson.Tell] for every question, which describes its rules in prose and expands its cases into runs.
-func (b *Bank) Tell(protocol func(name string) *engine.Protocol) error {
-	for _, q := range b.questions {
-		if err := q.Parts.Tell(protocol); err != nil {
-			return err
-		}
-	}
-	return nil
 }
 
 // Questions returns all questions in order.

@@ -33,12 +33,8 @@ func sessionVerbs() map[string]bridge.SessionVerb {
 	i := new(inspector)
 	verbs := map[string]bridge.SessionVerb{}
 	for _, verb := range schema.ServeSystem(nil).Verbs {
-		verbs[verb] = func(_ *scenario.Script, rec *sim.Recording, args []string, body string) (bridge.Object, error) {
-			response, err := schema.ServeSystem(session{i, rec}).Handle(&schema.Request{Verb: verb, Args: args, Body: body})
-			if err != nil {
-				return nil, err
-			}
-			return bridge.Object{{Value: response}}, nil
+		verbs[verb] = func(_ *scenario.Script, rec *sim.Recording, args []string, body string) (schema.Response, error) {
+			return schema.ServeSystem(session{i, rec}).Handle(&schema.Request{Verb: verb, Args: args, Body: body})
 		}
 	}
 	return verbs

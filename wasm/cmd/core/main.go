@@ -5,11 +5,12 @@ package main
 
 import (
 	"quorumlab/protocols/all/core"
+	"quorumlab/protocols/all/registry"
 	"quorumlab/wasm/bridge"
 	"quorumlab/wasm/internal/roles"
 )
 
 func main() {
-	engines := core.Engines(core.Protocols())
+	engines := registry.Engines(core.Protocols())
 	bridge.New(engines).With(roles.Verbs(engines)).Serve()
 }

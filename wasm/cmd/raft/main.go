@@ -6,9 +6,10 @@ package main
 import (
 	"quorumlab/protocols/all/core"
 	"quorumlab/protocols/all/etcd"
+	"quorumlab/protocols/all/registry"
 	"quorumlab/wasm/bridge"
 )
 
 func main() {
-	bridge.New(core.Engines(append(core.Protocols(), etcd.Protocols()...))).WithMasses().Serve()
+	bridge.New(registry.Engines(append(core.Protocols(), etcd.Protocols()...))).WithMasses().Serve()
 }

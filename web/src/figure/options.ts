@@ -13,8 +13,6 @@ export interface FigureOptions {
   whole: boolean;
   /** Only the cluster, one sentence and one row of controls, for tight spaces. */
   compact?: boolean;
-  /** Part of a sandbox's stage, and one incident. */
-  hero?: boolean;
   /** Only the stage. The page controls playback, so the figure has no story and no shortcuts. */
   picture?: boolean;
   /** The parts of the sandbox page to show, from embedParts. */

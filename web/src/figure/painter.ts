@@ -62,7 +62,7 @@ export class Painter {
     this.#state = state;
     this.#engine = engine;
     this.#targets = targets;
-    this.clock = new FrameClock(host.options.hero || host.options.picture || matchMedia("(pointer: coarse)").matches);
+    this.clock = new FrameClock(host.options.picture || matchMedia("(pointer: coarse)").matches);
   }
 
   /**

@@ -22,7 +22,7 @@ func TestOnAPhoneTheGalleriesListEverythingAndHomeOnlyASample(t *testing.T) {
 		}
 	})
 	p := openAt(t, full+"/lessons", sight{width: 390, height: 844, theme: "light"})
-	for path, want := range map[string]int{"/lessons": fullhouse.Most, "/play": fullhouse.Most, "/": 12} {
+	for path, want := range map[string]int{"/lessons": fullhouse.Most, "/play": fullhouse.Most, "/": 4} {
 		p.do(chromedp.Navigate(full + path))
 		p.until("the page has loaded", `!lab || lab.querySelector('ql-first') || fig()?.classList.contains('alive')`)
 		if have := get[int](p, `document.querySelectorAll('.ql-card').length`); have != want {

@@ -7,11 +7,6 @@ import (
 	"testing"
 
 	"github.com/chromedp/chromedp/kb"
-
-	"quorumlab/protocols/all"
-	server "quorumlab/server/app"
-	"quorumlab/server/catalog"
-	"quorumlab/web/tests/internal/testsite"
 )
 
 // storyButton is the home page's visible button that does something.
@@ -88,43 +83,6 @@ func TestWithReducedMotionHomeOpensAtThePauseWithItsButtonOnTheFirstScreen(t *te
 	}
 	p.click(storyButton("crash"))
 	p.until("it shows the result", storyRests("stuck", "$200 $100"))
-}
-
-// heroHome returns the URL of a home page with Kafka's sandbox in place of the story.
-func heroHome(t *testing.T) string {
-	t.Helper()
-	hero := all.Protocol(catalog.Hero)
-	playable, err := catalog.New([]catalog.Protocol{
-		{Name: hero.Name, Title: hero.Title, Module: all.Families()[hero.Name], Sandbox: catalog.SandboxOf(hero)},
-	}, nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	address, stop, err := testsite.Serve(server.Config{Catalog: playable, Hero: hero.Name})
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() {
-		if err := stop(); err != nil {
-			t.Error(err)
-		}
-	})
-	return address + "/"
-}
-
-func TestAHeroRunsKafkaAndOneButtonMakesItLoseRecords(t *testing.T) {
-	t.Parallel()
-	p := openAt(t, heroHome(t), desktop)
-	p.alive()
-	p.must("three brokers stand in the picture", `$$('.cluster [data-card]').map(c => c.dataset.card).join() === 'n1,n2,n3'`)
-	p.until("it plays by itself", `button('Stop')`)
-	p.must("the page says sandbox, never playground", `$('.hero-bar > a').textContent.includes('sandbox') && !/playground/i.test(document.body.innerText)`)
-	height := get[int](p, `lab.offsetHeight`)
-	p.click(`button('Isolate the leader')`)
-	p.until("the end card offers the fix", `button('Rerun with acks=all') && /lost/.test($('.end-card').innerText) && $('.cluster .is-lost')`)
-	p.must("the page has not moved", `lab.offsetHeight === `+itoa(height))
-	p.click(`button('Start over')`)
-	p.until("the cluster is healthy and running", `button('Isolate the leader') && button('Stop') && !$('.cluster .is-lost')`)
 }
 
 func TestWhatClosesLeavesThePageWhereItWas(t *testing.T) {

@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"quorumlab/protocols/all/core"
+	"quorumlab/protocols/all/registry"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/play/roleplay"
 	"quorumlab/web/tests/internal/testkit"
@@ -49,7 +50,7 @@ func playAtRandom(t *testing.T, p *engine.Protocol, round, players int, random *
 // sampleDebriefs returns debriefs of every round, for a player and for a spectator, and a file that has them as a page gets them.
 func sampleDebriefs(t *testing.T) (all []viewedDebrief, file string) {
 	random := rand.New(rand.NewPCG(1, 2))
-	for _, p := range core.Engines(core.Protocols()) {
+	for _, p := range registry.Engines(core.Protocols()) {
 		if p.Roleplay == nil {
 			continue
 		}

@@ -4,15 +4,16 @@ import (
 	"testing"
 
 	"quorumlab/protocols/compose"
+	"quorumlab/protocols/compose/internal/machine"
 	"quorumlab/protocols/scenario"
 )
 
 func TestAFailWithAReasonIsARejectionUnlessAnAttemptIsInDoubt(t *testing.T) {
 	for body, want := range map[string]any{
-		"ask api limited":                compose.Refused{ID: "o1", Reason: "429 Too Many Requests"},
-		"retry 2\n      ask api limited": compose.Refused{ID: "o1", Reason: "429 Too Many Requests"},
-		"ask api broken":                 compose.Failed{ID: "o1", Reason: "its handler says fail"},
-		"try\n      ask api broken\n    else\n      ask api limited": compose.Failed{ID: "o1", Reason: "429 Too Many Requests"},
+		"ask api limited":                machine.Refused{ID: "o1", Reason: "429 Too Many Requests"},
+		"retry 2\n      ask api limited": machine.Refused{ID: "o1", Reason: "429 Too Many Requests"},
+		"ask api broken":                 machine.Failed{ID: "o1", Reason: "its handler says fail"},
+		"try\n      ask api broken\n    else\n      ask api limited": machine.Failed{ID: "o1", Reason: "429 Too Many Requests"},
 	} {
 		s, err := scenario.Parse(`system seed=1 latency=1ms
 service api

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"unicode"
 
-	"quorumlab/protocols/engine/typed"
+	"quorumlab/protocols/internal/typed"
 )
 
 // documentSeparator matches what word processors make of the three dashes between documents.

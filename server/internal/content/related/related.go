@@ -13,17 +13,6 @@ import (
 	"quorumlab/server/lesson/interview"
 )
 
-// ByFigures returns the lessons with the most figures in the first list that has any of theirs.
-func ByFigures(path []catalog.Lesson, lists ...[]catalog.Scenario) []catalog.Lesson {
-	for _, figures := range lists {
-		count := perLesson(figures)
-		if found := ranked(path, func(l catalog.Lesson) int { return count[l.ID] }); len(found) > 0 {
-			return found
-		}
-	}
-	return nil
-}
-
 // Lessons returns the lessons about a protocol, then those with a figure of it, then those that use it in a system. A
 // protocol that no lesson runs gets the nearest one.
 func Lessons(c *catalog.Catalog, path []catalog.Lesson, p catalog.Protocol) []catalog.Lesson {

@@ -6,7 +6,7 @@
 // settings="acks=all", theme="light|dark", compact, run (the fragment of a moment link, or "address" to use the page's own),
 // clocks="lamport|vector" (the initial logical clocks, which the reader can change), and more="URL". A system adds those of
 // system/page-hooks.ts.
-// Our own pages also use controls="full|figure|lesson|hero|picture", sandbox without a value, module="NAME", compare="left right", and
+// Our own pages also use controls="full|figure|lesson|picture", sandbox without a value, module="NAME", compare="left right", and
 // the attributes of lesson figures.
 
 import type { Conductor } from "./conductor";
@@ -96,7 +96,6 @@ export class QuorumLab extends HTMLElement {
     const figure = new Figure(pageEngine(), {
       whole: this.#whole,
       compact: this.hasAttribute("compact"),
-      hero: this.getAttribute("controls") === "hero",
       picture: this.getAttribute("controls") === "picture",
       show,
       sandbox: this.hasAttribute("sandbox") || (show !== undefined && namesSandbox(this)),

@@ -16,7 +16,7 @@ import { pictureOnly } from "./picture-figure";
 type Placed = Pick<CommonParts, "consoles" | "explanation">;
 
 export async function arrange(figure: Figure, core: CoreParts, placed: Placed): Promise<Layout> {
-  const { options, element, notice } = figure, { whole, view, hero, compact, show, sandbox = false } = options;
+  const { options, element, notice } = figure, { whole, view, compact, show, sandbox = false } = options;
   const framed = options.layout === "framed";
   const common: CommonParts = {
     ...placed,
@@ -24,13 +24,12 @@ export async function arrange(figure: Figure, core: CoreParts, placed: Placed): 
     notice,
     stage: core.cluster,
     spacetime: core.spacetime,
-    narration: new Narration(whole ? 1 : compact || hero || show || options.layout ? 0 : 2),
+    narration: new Narration(whole ? 1 : compact || show || options.layout ? 0 : 2),
     playing: new PlayBar(figure, whole),
   };
   const link = (label: string | Element = Words.openInThePlayground): HTMLElement | null => playgroundLink(figure, label);
   if (whole) return (await import("./whole-player")).whole(common, core.footer, figure, sandbox);
   if (view) return (await import("./lesson-figure")).lesson(figure, common, view, link(h("span", {}, framed ? Reading.showAll : Words.playground)));
-  if (hero) return (await import("./hero")).hero(figure, common, link(Words.openTheSandbox));
   if (options.picture) return pictureOnly(element, common);
   if (show) {
     const { embed } = await import("./embed-figure");

@@ -23,9 +23,6 @@ const checkedStrip = 32;
 /** The height of a row of consoles with its padding, in px. Must match console.css. */
 const consolesHeight = (): number => (innerHeight <= 800 ? 244 : 276);
 
-/** The height of the home page's stage, in px. hero.css reserves the same. */
-const heroHeight = 522;
-
 /** The heights of an embedded sandbox's stage, in px: the least with cards and with circles, the most above an end card and beside one. */
 export const embedStage = { least: 220, circles: 300, aboveCard: 390, besideCard: 500 };
 
@@ -34,7 +31,6 @@ const phoneStage = 500;
 
 export function stageHeight(host: Host, view: View, core: CoreParts): number {
   if (host.options.compact) return 224;
-  if (host.options.hero) return heroHeight;
   if (view.decl.recording) return 200;
   // Consoles take the spare room, and so do a system's charts.
   if (view.frame.stage?.consoles) return 150;

@@ -10,7 +10,6 @@ export enum Words {
   notInChallenge = "Not available in a challenge. Select a node or a message to act on it.",
   doesNotApply = "This incident doesn’t apply to the cluster at this point in the run.",
   startOver = "Start over",
-  idlePause = "Paused to save power. Press Play to continue.",
 }
 
 export const otherSettings = (n: number): string => (n === 1 ? "1 other setting changed" : `${n} other settings changed`);

@@ -4,7 +4,7 @@ import type { Session } from "../../model/engine/session";
 import type { Hands, View } from "../../model/view/view";
 
 /** Whether a run has an action that does more than put load on the cluster. */
-export const hasFault = ({ run }: Pick<View, "run">): boolean => run.actions.some((k) => !/^(load|run|seed)\b/.test(run.event(k)?.x ?? ""));
+const hasFault = ({ run }: Pick<View, "run">): boolean => run.actions.some((k) => !/^(load|run|seed)\b/.test(run.event(k)?.x ?? ""));
 
 const renewed = new WeakSet<Session>();
 

@@ -159,5 +159,5 @@ class SystemFigure implements Part {
 
 /** Adds what a system needs to a figure's parts, unless it is there already or the figure is too small for it. */
 export function join(host: SystemHost, { parts, core: { cluster } }: Opening): void {
-  if (!host.options.compact && !host.options.hero && !parts.some((p) => p instanceof SystemFigure)) new SystemFigure(host, cluster).among(parts);
+  if (!host.options.compact && !parts.some((p) => p instanceof SystemFigure)) new SystemFigure(host, cluster).among(parts);
 }

@@ -61,7 +61,6 @@ interface Sizes {
 const lesson: Sizes = { figure: 1120, cluster: 736, spacetime: 1120 };
 const broad: Readonly<Record<string, Sizes>> = {
   home: { figure: 1160, cluster: 776, spacetime: 1160 },
-  hero: { figure: 680, cluster: 680, spacetime: 680 },
   lesson,
   player: { figure: 1440, cluster: 1056, spacetime: 1056 },
 };
@@ -140,7 +139,6 @@ async function figureOf(asks: Asks, { module, text, attributes }: Wanted): Promi
   const at = attributes["at"] ?? "", ofLesson = attributes["controls"] === "lesson", name = attributes["scenario"] ?? "";
   const figure: Figure = new Figure({ ...asks, restart: () => undefined }, {
     whole: attributes["controls"] === "full",
-    hero: attributes["controls"] === "hero",
     picture: attributes["controls"] === "picture",
     sandbox: "sandbox" in attributes,
     checked: "data-checked" in attributes,

@@ -1,5 +1,5 @@
 // Package fullhouse is a test fixture: the site with up to 50 fake lessons and 50 fake protocols, for screenshots and tests of its
-// lists. Only the run on the home page is real. It is not part of the binary.
+// lists. Only the featured scenario is real. It is not part of the binary.
 package fullhouse
 
 import (
@@ -61,7 +61,7 @@ func fakeCourse(n int) (*lesson.Course, error) {
 	return lesson.Load(files)
 }
 
-// fakeCatalog returns the first n protocols. Raft includes the home page's scenario.
+// fakeCatalog returns the first n protocols. Raft includes the featured scenario.
 func fakeCatalog(n int) (*catalog.Catalog, error) {
 	featured, err := fs.ReadFile(protocols.Scenarios("raft"), "scenarios/"+strings.TrimPrefix(catalog.Featured, "raft/")+".txt")
 	if err != nil {
