@@ -25,7 +25,9 @@ func newSample() sample {
 	s.write("protocols/all/a.go", "protocols/models/saga", "protocols/raft")
 	s.write("server/app/a.go", "protocols/all")
 	s.write("wasm/main/a.go", "protocols/all")
-	s.write("web/onlytests/a_test.go", "server/app")
+	s.write("web/onlytests/doc.go")
+	s.write("web/onlytests/a_test.go", "server/app", "protocols/sim")
+	s.write(promisedFile, "protocols/search", "protocols/raft")
 	return s
 }
 
@@ -40,7 +42,7 @@ func (s sample) write(file string, imports ...string) {
 
 func (s sample) problems(t *testing.T) string {
 	root := fstest.MapFS(s)
-	return strings.Join(slices.Concat(checkRegistries(t, root), checkLayers(t, root)), "\n")
+	return strings.Join(slices.Concat(checkRegistries(t, root), checkLayers(t, root), checkImportable(t, root)), "\n")
 }
 
 func TestEachLayoutFaultIsReported(t *testing.T) {
@@ -63,6 +65,11 @@ func TestEachLayoutFaultIsReported(t *testing.T) {
 		"raft imports protocols/models/saga: an engine":   adding("protocols/raft", "protocols/models/saga"),
 		"all imports protocols/sim: a registry":           adding("protocols/all", "protocols/sim"),
 		"saga imports protocols/sim through an internal":  adding("protocols/internal/call", "protocols/sim"),
+		"protocols/search is not promised":                func(s sample) { s.write(promisedFile, "protocols/raft") },
+		"server/helper is not promised": func(s sample) {
+			s.write("server/helper/a.go")
+			s.write("server/app/b.go", "server/helper")
+		},
 	} {
 		s := newSample()
 		plant(s)

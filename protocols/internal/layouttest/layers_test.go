@@ -136,7 +136,7 @@ func brokenRule(from, to string) string {
 
 func platformLayer(dir string) int {
 	for layer, base := range platformOrder {
-		if strings.HasPrefix(dir+"/", base+"/") {
+		if within(dir, base) {
 			return layer
 		}
 	}

@@ -3,6 +3,7 @@
 package layouttest
 
 import (
+	"go/ast"
 	"go/parser"
 	"go/token"
 	"io/fs"
@@ -20,6 +21,9 @@ var repository = os.DirFS("../../..")
 type pkg struct {
 	name    string          // in the package clause; "" if the folder has only tests
 	imports map[string]bool // packages of this module, under any build constraint, not counting its tests' imports
+
+	testImports map[string]bool
+	declares    bool // it has more than tests and a doc.go
 }
 
 // A module has its packages by folder.
@@ -68,21 +72,27 @@ func (m module) add(root fs.FS, file string) error {
 	}
 	dir := path.Dir(file)
 	if m[dir] == nil {
-		m[dir] = &pkg{imports: map[string]bool{}}
-	}
-	if strings.HasSuffix(file, "_test.go") {
-		return nil
+		m[dir] = &pkg{imports: map[string]bool{}, testImports: map[string]bool{}}
 	}
 	p := m[dir]
+	if strings.HasSuffix(file, "_test.go") {
+		addImports(p.testImports, parsed)
+		return nil
+	}
 	if p.name == "" || p.name == "main" { // a library may have a generator, in package main, that a build constraint excludes
 		p.name = parsed.Name.Name
 	}
-	for _, spec := range parsed.Imports {
+	p.declares = p.declares || path.Base(file) != "doc.go"
+	addImports(p.imports, parsed)
+	return nil
+}
+
+func addImports(to map[string]bool, file *ast.File) {
+	for _, spec := range file.Imports {
 		if imported, ok := strings.CutPrefix(strings.Trim(spec.Path.Value, "\"`"), "quorumlab/"); ok {
-			p.imports[imported] = true
+			to[imported] = true
 		}
 	}
-	return nil
 }
 
 func isInternal(dir string) bool { return slices.Contains(strings.Split(dir, "/"), "internal") }
