@@ -29,7 +29,7 @@ func TestAProtocolsPageIsItsSandbox(t *testing.T) {
 	s := withSandbox(t)
 	for _, path := range []string{"/play/raft", "/play/raft/sandbox"} {
 		has(t, s, path, `<p id="question">Who leads?</p>`, `data-anchors="scenarios wrong lessons runs-1"`, `data-opens="expert" aria-pressed="false"`,
-			`scenario="raft/sandbox" module="raft" controls="full" sandbox at="2s" data-autoplay`)
+			`scenario="raft/sandbox" module="raft-starter" controls="full" sandbox at="2s" data-autoplay`)
 	}
 	if body := s.ask(t, "GET", "/play/raft?at=5s").body; !strings.Contains(body, `at="5s"`) || strings.Contains(body, "data-autoplay") {
 		t.Errorf("a link to a moment does not wait there:\n%s", body)
