@@ -92,8 +92,8 @@ func bundle(t *testing.T, script string) map[string][]byte {
 	}
 	files := make(map[string][]byte)
 	for entry, loaders := range map[string]map[string]api.Loader{
-		"drawtest/" + script:   {".css": api.LoaderText}, // of parts that are loaded later
-		"styles/quorumlab.css": {".woff2": api.LoaderFile, ".svg": api.LoaderFile},
+		"tests/drawtest/" + script: {".css": api.LoaderText}, // of parts that are loaded later
+		"styles/quorumlab.css":     {".woff2": api.LoaderFile, ".svg": api.LoaderFile},
 	} {
 		outputs := testkit.Bundle(t, api.BuildOptions{
 			AbsWorkingDir: web,

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { listedHeight, placeFigure } from "../../src/page/placement";
+import { listedHeight, placeFigure } from "../../src/pages/page/placement";
 
 const place = (width, height, heights) => placeFigure(width, height, (w) => listedHeight(heights, w));
 

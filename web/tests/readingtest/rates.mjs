@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
-import { Sums } from "../../src/engine/bulk-traffic";
-import { Rates } from "../../src/engine/rates";
+import { Sums } from "../../src/model/engine/bulk-traffic";
+import { Rates } from "../../src/model/engine/rates";
 
 // 50 requests in a second: 40 as events, each with a message that is not bulk traffic, and then two totals of 5.
 const sends = ["Request", "Ping"].map((kind) => ({ kind, to: "n1", intent: "ask" }));

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { trimStage } from "../../src/layouts/trim-stage";
+import { trimStage } from "../../src/assembly/layouts/trim-stage";
 
 const rows = { kind: "rows", height: 2, lines: [{ name: "vote" }, { name: "log, t2" }] };
 const stage = {

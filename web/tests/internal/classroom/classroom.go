@@ -60,7 +60,7 @@ func Script(root string) (string, error) {
 	defines["__ROOM_STYLES__"] = string(styles)
 	return bundled(api.BuildOptions{
 		AbsWorkingDir: web,
-		EntryPoints:   []string{"classroom/classroom.ts"},
+		EntryPoints:   []string{"tests/internal/classroom/classroom.ts"},
 		Bundle:        true,
 		Format:        api.FormatIIFE,
 		GlobalName:    "classroom",
