@@ -50,11 +50,13 @@ var (
 	themeText  = regexp.MustCompile(`^(light|dark)$`)
 	clocksText = regexp.MustCompile(`^(lamport|vector)$`)
 	wordsText  = regexp.MustCompile(`^[ -~]{1,500}$`) // the element checks the words, and explains any mistake
+
+	sentenceEnd = regexp.MustCompile(`[.,;:!?)”’]+$`)
 )
 
 // momentAsked is the moment that an address asks for. What the sentence that a link stood in left behind it is none of it.
 func momentAsked(r *http.Request) string {
-	return only(momentText, strings.TrimRight(r.URL.Query().Get("at"), ".,;:!?)”’"))
+	return only(momentText, sentenceEnd.ReplaceAllString(r.URL.Query().Get("at"), ""))
 }
 
 // speedText is how fast a run is to be played, as a lesson's figure has it.

@@ -11,7 +11,7 @@ import (
 )
 
 // pagePath matches the paths of the pages that can show a room. Guests are sent there, so it admits no other site, no
-// query and no dot segment. web/src/clients/room-client/page-path.ts has the same pattern.
+// query and no dot segment. The browser gets it from make generate.
 var pagePath = regexp.MustCompile(`^/(design|(play|labs|roles)(/(\w|%[89A-F][0-9A-F])([\w.~-]|%[89A-F][0-9A-F])*){1,6})$`)
 
 const maxPageLength = 300

@@ -1,7 +1,6 @@
 package rooms
 
 import (
-	"os"
 	"strings"
 	"testing"
 
@@ -26,16 +25,6 @@ func TestOnlyAPageOfThisSiteCanShowARoom(t *testing.T) {
 				t.Errorf("%.40q: %d %+v", page, status, no)
 			}
 		}
-	}
-}
-
-func TestTheBrowserChecksAPageWithTheSamePattern(t *testing.T) {
-	source, err := os.ReadFile("../../web/src/clients/room-client/page-path.ts")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if want := "/" + strings.ReplaceAll(pagePath.String(), "/", `\/`) + "/;"; !strings.Contains(string(source), want) {
-		t.Errorf("page-path.ts lacks %s", want)
 	}
 }
 

@@ -1,5 +1,6 @@
 // The scenario editor: the run so far as text, which can be edited and rerun. Errors appear at their line as the user types.
 
+import { recordingMax } from "../base/bridge/recording-limits";
 import { fill, h, newId, setText } from "../base/dom/dom";
 import { icon } from "../drawing/draw/index";
 import { Refused } from "../model/engine/failures";
@@ -14,8 +15,6 @@ import { highlight } from "./highlight";
 const debounceMs = 250;
 /** The longest scenario that an engine accepts, in bytes. */
 const maxFileBytes = 1_000_000;
-/** The same for a recording, in MiB. It mirrors BytesMax in protocols/internal/recording. */
-const maxRecordingMiB = 16;
 
 export interface EditorHost {
   check(text: string): Promise<Refused | undefined>;
@@ -165,8 +164,8 @@ export class ScenarioEditor {
     if (!file) return;
     this.#text.focus();
     const recording = isRecording(await file.slice(0, maxFileBytes).text());
-    if (file.size > (recording ? maxRecordingMiB << 20 : maxFileBytes)) {
-      this.#showError(new Refused({ line: 0, text: recording ? Say.recordingTooLarge(maxRecordingMiB) : Say.tooLarge(maxFileBytes / 1e6) }));
+    if (file.size > (recording ? recordingMax : maxFileBytes)) {
+      this.#showError(new Refused({ line: 0, text: recording ? Say.recordingTooLarge(recordingMax >> 20) : Say.tooLarge(maxFileBytes / 1e6) }));
       return;
     }
     this.#setText(await file.text());

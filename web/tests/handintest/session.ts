@@ -1,6 +1,6 @@
 // Runs each case in a new world, and prints JSON: its failure, or "", by its name.
 
-import { textMax } from "../../src/pages/assignments/api";
+import { textMax } from "../../src/base/bridge/coursework-limits";
 import { warning } from "../../src/pages/assignments/student/status";
 import { Words } from "../../src/base/words/hand-in";
 import { Device, due, starter, World } from "./world";

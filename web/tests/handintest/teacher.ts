@@ -31,7 +31,7 @@ for (const [name, value] of Object.entries({ localStorage: items, location: addr
 }
 
 const rosterOf = (students: Student[]): Roster =>
-  ({ id: "a", work: "lab/echo", title: "Echo", page: "", created: 0, due: 1, deletes: 2, locked: false, now: 0, secret: "s", class: "room", students });
+  ({ id: "a", work: "lab/echo", title: "Echo", page: "", created: 0, due: 1, deletes: 2, deletesMax: 2, locked: false, now: 0, secret: "s", class: "room", students });
 
 function opened(id: string, hash: string): [string | undefined, string] {
   Object.assign(address, { pathname: `/assignments/${id}/results`, hash });

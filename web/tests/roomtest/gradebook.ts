@@ -69,7 +69,7 @@ const overview = (): Overview => ({
   })),
 });
 const rosterOf = (w: number): Roster => ({
-  ...about, id: String(w), course: "c", work: "lab/x", title: "Lab", page: "", due: 1, locked: false, secret: "", specHash: sha256(spec),
+  ...about, id: String(w), course: "c", work: "lab/x", title: "Lab", page: "", due: 1, deletesMax: 9, locked: false, secret: "", specHash: sha256(spec),
   students: students.map((student, i) => {
     const own = work[w]?.[i], receipt: Receipt = { at: 1, attempt: 1, late: own?.late ?? false, sha256: String(own?.points), bytes: 1 };
     return own ? { ...student, [own.late ? "late" : "onTime"]: receipt } : student;

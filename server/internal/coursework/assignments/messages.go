@@ -2,6 +2,8 @@ package assignments
 
 import "time"
 
+// make generate writes the messages in TypeScript, with their comments. A slice that is not omitted is never nil.
+
 // Material is something that can be assigned, as the site has it now.
 type Material struct {
 	Work  string `json:"work"`  // lab/ID, lesson/ID or design/NAME
@@ -35,13 +37,13 @@ type Request struct {
 // About is what anyone with the link can read.
 type About struct {
 	ID      string `json:"id"`
-	Work    string `json:"work"`
+	Work    string `json:"work"` // lab/ID, lesson/ID or design/NAME
 	Title   string `json:"title"`
 	Page    string `json:"page"`
 	Created int64  `json:"created"`
 	Due     int64  `json:"due"`
 	Deletes int64  `json:"deletes"` // when everything is deleted
-	Locked  bool   `json:"locked"`
+	Locked  bool   `json:"locked"`  // no new student can join
 	Now     int64  `json:"now"`
 	Course  string `json:"course,omitempty"` // the ID of the class whose homework it is
 }
@@ -60,7 +62,7 @@ type Receipt struct {
 	SHA256  string `json:"sha256"` // of the text, in hexadecimal
 	Bytes   int    `json:"bytes"`
 
-	Damaged bool   `json:"damaged,omitempty"` // the store has lost the text
+	Damaged bool   `json:"damaged,omitempty"` // the store has lost the text; handing it in again restores it
 	Row     string `json:"-"`                 // whose record has it; in a class, one of the student's rows
 }
 

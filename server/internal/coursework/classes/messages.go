@@ -1,6 +1,6 @@
 package classes
 
-// web/src/clients/class-client/model.ts has the same messages.
+// make generate writes these types in TypeScript, with their comments. A slice or map that is not omitted is never nil.
 
 // A Request has the members of every request. The package comment lists those that each verb uses.
 type Request struct {
@@ -40,9 +40,9 @@ type About struct {
 	Code     string `json:"code"`
 	Created  int64  `json:"created"`
 	TermEnds int64  `json:"termEnds"`
-	Deletes  int64  `json:"deletes"`
+	Deletes  int64  `json:"deletes"` // when everything is deleted
 	Now      int64  `json:"now"`
-	Live     string `json:"live,omitempty"` // the meeting in progress
+	Live     string `json:"live,omitempty"` // the room ID of the meeting in progress
 	News     int    `json:"news,omitempty"` // grows with each new assignment and each release
 }
 
@@ -62,27 +62,28 @@ type Row struct {
 // A Student is a row with those that were merged into it.
 type Student struct {
 	Row
-	Merged []Row `json:"merged,omitempty"`
+	Merged []Row `json:"merged,omitempty"` // each can be separated again
 }
 
 // A JoinRequest is a row that the teacher has to decide about.
 type JoinRequest struct {
 	Row
-	Digits   string `json:"digits"`
-	Namesake string `json:"namesake,omitempty"` // a student with the same name
+	Digits   string `json:"digits"`             // four digits that the student's screen shows too
+	Namesake string `json:"namesake,omitempty"` // the ID of an earlier student with the same name
 	Admitted bool   `json:"admitted,omitempty"` // while joining was open; it is listed only because of the namesake
 }
 
 // A Roster lists the students in the order in which they joined.
 type Roster struct {
 	About
+	// Open lets students join without asking. It ends with the first meeting that a student attends, unless the teacher has chosen.
 	Open       bool          `json:"open"`
-	DeletesMax int64         `json:"deletesMax"`
+	DeletesMax int64         `json:"deletesMax"` // the latest deletion date that the teacher can choose
 	Students   []Student     `json:"students"`
 	Requests   []JoinRequest `json:"requests"`
 }
 
-// An Overview adds the meetings and the homework, oldest first.
+// An Overview adds the meetings and the homework, oldest first. A meeting that ends without any student is dropped.
 type Overview struct {
 	Roster
 	Meetings []Meeting        `json:"meetings"`
@@ -92,22 +93,22 @@ type Overview struct {
 
 // A Topic is something that a meeting covered.
 type Topic struct {
-	Plan  string `json:"plan"`
+	Plan  string `json:"plan"` // the ID of the class plan, or ""
 	Title string `json:"title"`
 }
 
 // A Meeting is one room of a class.
 type Meeting struct {
-	ID       string   `json:"id"`
+	ID       string   `json:"id"` // of its room
 	Topics   []Topic  `json:"topics"`
 	Started  int64    `json:"started"`
-	Ended    int64    `json:"ended,omitempty"`
-	Present  []string `json:"present"` // students; stored as rows, in the order in which they entered
-	Saved    bool     `json:"saved"`   // its results no longer depend on its room
-	Headline string   `json:"headline,omitempty"`
+	Ended    int64    `json:"ended,omitempty"`    // not while it is in progress
+	Present  []string `json:"present"`            // students; stored as rows, in the order in which they entered
+	Saved    bool     `json:"saved"`              // its results no longer depend on its room
+	Headline string   `json:"headline,omitempty"` // the most notable result, as a sentence that names no student
 }
 
-// A Column is the results of one poll, round or challenge.
+// A Column is the results of one poll, round or challenge. An anonymous poll has no cells.
 type Column struct {
 	Kind     string          `json:"kind"`
 	Title    string          `json:"title"`
@@ -121,19 +122,19 @@ type Column struct {
 
 // A Cell is one student's result.
 type Cell struct {
-	Verdict string `json:"verdict"`
+	Verdict string `json:"verdict" oneof:"right wrong none unknown"`
 	Text    string `json:"text"`
 	Aside   string `json:"aside,omitempty"`
-	Values  []any  `json:"values"`
+	Values  []any  `json:"values" oneof:"string number null"` // one for each of the column's headings
 }
 
 // Results are a meeting's saved columns or, until there are any, the student of each participant number.
 type Results struct {
 	Columns      []Column       `json:"columns"`
-	Participants map[int]string `json:"participants"`
+	Participants map[int]string `json:"participants"` // on request also with the columns; a merged student can have several numbers
 }
 
-// Homework is an assignment of a class.
+// Homework is an assignment of a class. Its requests take the class's keys.
 type Homework struct {
 	ID      string `json:"id"`
 	Work    string `json:"work"`
@@ -158,7 +159,7 @@ type Score struct {
 	Of     float64 `json:"of"`
 	Parts  []Part  `json:"parts,omitempty"`
 	Note   string  `json:"note,omitempty"`
-	Replay string  `json:"replay,omitempty"` // a link to the first failing run
+	Replay string  `json:"replay,omitempty"` // a link to the first failing run; unchecked text, which may lead to another site
 
 	// GradedWith identifies the grader and the spec. The gradebook grades the work again if its own differ, or if this is "".
 	GradedWith string `json:"gradedWith,omitempty"`
@@ -183,8 +184,8 @@ type Grade struct {
 
 // A Review is what the teacher has said about one student's homework.
 type Review struct {
-	Comment  string `json:"comment,omitempty"` // for the next release
-	Released *Grade `json:"released,omitempty"`
+	Comment  string `json:"comment,omitempty"`  // for the next release
+	Released *Grade `json:"released,omitempty"` // without its replay
 }
 
 // A State says whether a row is in the class.
@@ -203,7 +204,7 @@ type Status struct {
 	ClassName string `json:"className"`
 	State     State  `json:"state"`
 	Name      string `json:"name"`
-	Digits    string `json:"digits"`
+	Digits    string `json:"digits"` // four digits that the teacher sees with their request
 	Student   string `json:"student,omitempty"`
 	About     *About `json:"about,omitempty"`
 }
@@ -217,7 +218,7 @@ type Home struct {
 // OwnHomework has the times of a student's draft and submissions, and their grade.
 type OwnHomework struct {
 	Homework
-	Drafted       int64  `json:"drafted,omitempty"`
+	Drafted       int64  `json:"drafted,omitempty"` // only if the draft is newer than the submissions
 	OnTime        int64  `json:"onTime,omitempty"`
 	Late          int64  `json:"late,omitempty"`
 	Grade         *Grade `json:"grade,omitempty"`

@@ -20,7 +20,7 @@ var loadOnce = sync.OnceValues(func() (*model, error) { return load(root) })
 
 func repository(t *testing.T) *model {
 	t.Helper()
-	testinput.Packages(t, schemaPackage, configPackage)
+	testinput.Packages(t, schemaPackage, configPackage, roomlogPackage, wirePackage)
 	m, err := loadOnce()
 	if err != nil {
 		t.Fatal(err)
@@ -55,6 +55,17 @@ func TestTheGeneratedCodeIsCurrent(t *testing.T) {
 	for path, want := range files {
 		if got, err := os.ReadFile(filepath.Join(root, path)); err != nil || !bytes.Equal(got, want) {
 			t.Errorf("%s is out of date; run make generate", path)
+		}
+	}
+	entries, err := os.ReadDir(filepath.Join(root, tsFolder))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, entry := range entries {
+		path := tsFolder + entry.Name()
+		text, err := os.ReadFile(filepath.Join(root, path))
+		if err == nil && files[path] == nil && bytes.HasPrefix(text, []byte("// Code generated")) {
+			t.Errorf("nothing generates %s; delete it", path)
 		}
 	}
 }

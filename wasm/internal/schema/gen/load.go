@@ -31,6 +31,7 @@ func load(root string) (*model, error) {
 	}
 	m, err := newModel(config.Fset, files, byPath[schemaPackage].Types, byPath[configPackage].Types)
 	m.roomlog, m.wire = byPath[roomlogPackage], byPath[wirePackage]
+	m.root = root
 	return m, err
 }
 

@@ -1,9 +1,11 @@
-// Command gen writes the code that is generated from package schema, and the TypeScript types of a room's entries and
-// frames. Run it with make generate.
+// Command gen writes the Go code of package schema, and the TypeScript in web/src/base/bridge that must agree with Go:
+// the types of the bridge's responses, of a room's entries and frames, and of the messages of classes and assignments,
+// and the constants and patterns that shared.go lists. Run it with make generate.
 package main
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
 	"os"
 )
@@ -17,8 +19,7 @@ const (
 	wirePackage    = "quorumlab/server/rooms/wire"
 
 	goFile   = "wasm/internal/schema/generated.go"
-	tsFile   = "web/src/base/bridge/schema.ts"
-	roomFile = "web/src/base/bridge/room.ts"
+	tsFolder = "web/src/base/bridge/"
 	header   = "// Code generated from wasm/internal/schema by make generate. DO NOT EDIT.\n\n"
 )
 
@@ -51,10 +52,16 @@ func run() error {
 
 // generate returns the files' contents, by their paths in the repository.
 func generate(m *model) (map[string][]byte, error) {
-	code, err := goCode(m)
-	if err != nil {
-		return nil, err
+	files := map[string][]byte{tsFolder + "schema.ts": typeScript(m)}
+	var errGo, errRoom, errClasses, errAssignments error
+	files[goFile], errGo = goCode(m)
+	files[tsFolder+"room.ts"], errRoom = roomTypeScript(m)
+	files[tsFolder+"classes.ts"], errClasses = messagesTypeScript(m, classesFolder, "enter")
+	files[tsFolder+"assignments.ts"], errAssignments = messagesTypeScript(m, assignmentsFolder, "archive")
+	errs := []error{errGo, errRoom, errClasses, errAssignments}
+	for name, values := range sharedFiles {
+		text, err := constantsTypeScript(m, values)
+		files[tsFolder+name], errs = text, append(errs, err)
 	}
-	room, err := roomTypeScript(m)
-	return map[string][]byte{goFile: code, tsFile: typeScript(m), roomFile: room}, err
+	return files, errors.Join(errs...)
 }

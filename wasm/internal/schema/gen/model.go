@@ -22,6 +22,12 @@ type model struct {
 
 	roomlog, wire *packages.Package // the sources of a room's entries and frames
 
+	root string // the repository's folder
+
+	// standardJSON says that encoding/json writes the types, so that they can have floats, maps and interfaces. Their
+	// members are readonly in TypeScript. A slice or map that is not omitted must never be nil, which would be null.
+	standardJSON bool
+
 	fset *token.FileSet
 	docs map[token.Pos]string
 	errs []error
@@ -136,6 +142,9 @@ func (m *model) addType(t types.Type, user types.Object) {
 	if name := t.String(); name == "quorumlab/protocols/engine.NodeID" || name == "quorumlab/protocols/sim.MsgID" {
 		m.errorf(user, "%s would encode as a number; use a string, from its String method", name)
 	}
+	if m.standardJSON && m.addStandardType(t, user) {
+		return
+	}
 	named, _ := t.(*types.Named)
 	switch u := t.Underlying().(type) {
 	case *types.Pointer, *types.Slice, *types.Array:
@@ -155,6 +164,20 @@ func (m *model) addType(t types.Type, user types.Object) {
 		}
 	}
 	m.errorf(user, "cannot encode %s; use a string, an integer, a bool, or a named struct of this package", t)
+}
+
+// addStandardType is addType for what only encoding/json can write. It reports whether t is such a type.
+func (m *model) addStandardType(t types.Type, user types.Object) bool {
+	switch u := t.(type) {
+	case *types.Map:
+		m.addType(u.Elem(), user)
+		return true
+	case *types.Basic:
+		return u.Info()&types.IsFloat != 0
+	case *types.Struct:
+		return u.NumFields() == 0
+	}
+	return t.String() == "any"
 }
 
 // declare adds a declaration, and reports whether it is new.
@@ -218,7 +241,7 @@ func (m *model) fieldOf(d *decl, v *types.Var, tag reflect.StructTag) field {
 		}
 	case match == nil:
 		m.errorf(v, "expected a tag such as `json:\"name\"` or `json:\"name,omitempty\"`")
-	case match[2] != "" && isStruct && !pointer:
+	case match[2] != "" && isStruct && !pointer && !(m.standardJSON && match[2] == "omitzero"):
 		m.errorf(v, "a struct that can be absent must be a pointer")
 	case slices.ContainsFunc(d.fields, func(other field) bool { return other.key == match[1] }):
 		m.errorf(v, "%s already has a member %q", d.Name(), match[1])

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"go/ast"
 	"go/types"
 	"reflect"
 	"slices"
@@ -23,18 +24,18 @@ func roomTypeScript(m *model) ([]byte, error) {
 	w := &roomWriter{tsWriter: tsWriter{model: m}}
 	w.WriteString("// Code generated from protocols/play/roomlog and server/rooms/wire by make generate. DO NOT EDIT.\n\n")
 	w.WriteString("import type { At } from \"./schema\";\n\n")
-	w.entries(packageComment(m.roomlog))
+	w.entries(packageComment(m.roomlog.Syntax))
 	w.WriteString(entryUnion)
-	client, server, _ := strings.Cut(packageComment(m.wire), "\tfrom the server\n")
+	client, server, _ := strings.Cut(packageComment(m.wire.Syntax), "\tfrom the server\n")
 	_, client, _ = strings.Cut(client, "\tfrom a client\n")
 	w.frames("ClientFrames", client, nil)
 	w.frames("ServerFrames", server, map[string]string{"door": "moved"})
 	return w.Bytes(), errors.Join(w.problems...)
 }
 
-func packageComment(p *packages.Package) string {
+func packageComment(files []*ast.File) string {
 	var text strings.Builder
-	for _, file := range p.Syntax {
+	for _, file := range files {
 		text.WriteString(file.Doc.Text())
 	}
 	return text.String()

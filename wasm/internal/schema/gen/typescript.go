@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"go/types"
 	"maps"
@@ -27,8 +28,13 @@ func typeScript(m *model) []byte {
 		}
 		w.WriteString("}\n\n")
 	}
-	for _, name := range slices.Sorted(maps.Keys(m.decls)) {
-		w.decl(m.decls[name])
+	return w.finish()
+}
+
+// finish writes the declarations, and returns the file.
+func (w *tsWriter) finish() []byte {
+	for _, name := range slices.Sorted(maps.Keys(w.decls)) {
+		w.decl(w.decls[name])
 	}
 	return bytes.TrimSuffix(w.Bytes(), []byte("\n"))
 }
@@ -66,10 +72,17 @@ func (w *tsWriter) decl(d *decl) {
 	for _, f := range d.fields {
 		if !f.Embedded() {
 			w.comment("  ", f)
-			fmt.Fprintf(w, "  %s;\n", w.tsMember(f))
+			fmt.Fprintf(w, "  %s%s;\n", w.readonly(), w.tsMember(f))
 		}
 	}
 	w.WriteString("}\n\n")
+}
+
+func (m *model) readonly() string {
+	if m.standardJSON {
+		return "readonly "
+	}
+	return ""
 }
 
 // tsAlias returns a declaration's type, or "" if that is an interface.
@@ -124,12 +137,18 @@ func (m *model) tsType(t types.Type, oneof []string) string {
 		return "[" + strings.Join(slices.Repeat([]string{m.tsType(u.Elem(), oneof)}, int(u.Len())), ", ") + "]"
 	case *types.Slice:
 		elem := m.tsType(u.Elem(), oneof)
-		if strings.Contains(elem, "|") {
+		if strings.Contains(elem, "|") || strings.HasPrefix(elem, "readonly ") {
 			elem = "(" + elem + ")"
 		}
-		return elem + "[]"
+		return m.readonly() + elem + "[]"
+	case *types.Map:
+		return "Readonly<Record<string, " + m.tsType(u.Elem(), oneof) + ">>"
+	case *types.Struct: // one with fields has a declaration
+		return "Record<never, never>"
+	case *types.Interface: // its tag oneof lists types instead of values
+		return cmp.Or(strings.Join(oneof, " | "), "unknown")
 	case *types.Basic:
-		if u.Info()&types.IsInteger != 0 {
+		if u.Info()&types.IsNumeric != 0 {
 			return "number"
 		} else if u.Kind() == types.Bool {
 			return "boolean"

@@ -1,6 +1,7 @@
 // What the teacher asks, at a seat: one answer, which may be changed until the question is closed. And
 // what everyone tries.
 
+import { questionMax } from "../../base/bridge/room-rules";
 import { fill, h, setText } from "../../base/dom/dom";
 import { icon, labelOf } from "../../drawing/draw/index";
 import { prose } from "../../model/engine/sentences";
@@ -73,7 +74,7 @@ export class Answering {
   }
 
   #free({ q, options, mine }: Question): HTMLElement {
-    const text = h("input", { class: "ql-in", maxlength: 200, dir: "auto" });
+    const text = h("input", { class: "ql-in", maxlength: questionMax, dir: "auto" });
     if (mine !== undefined && !options.includes(mine)) text.value = mine;
     const send = (e: Event): void => {
       e.preventDefault();

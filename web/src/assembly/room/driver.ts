@@ -1,6 +1,7 @@
 // The commands of a page that is shared as it is: one playhead for all who may drive, and incidents, settings and edits through the
 // room's log. Those who may not drive have the ordinary commands of a room.
 
+import { listMax } from "../../base/bridge/room-rules";
 import type { IncidentPlace } from "../../base/bridge/schema";
 import type { Basis, Company, Executor, ExecutorHost, Revision } from "../../figure/executor";
 import { Refused } from "../../model/engine/failures";
@@ -17,7 +18,7 @@ import { ownScenario } from "../../clients/room-client/state";
 const restMs = 150;
 
 /** A list in an entry has at most this many items. Later actions lose their author. */
-export const authorsMax = 500;
+export const authorsMax = listMax;
 
 export interface DriverHost extends Shared {
   readonly do: Append;

@@ -1,6 +1,7 @@
 // The form in which someone changes their own name. A student who still has the name that the server gave them is asked for it wherever
 // the teacher will see it.
 
+import { nameMax } from "../../base/bridge/room-rules";
 import { h, setText } from "../../base/dom/dom";
 import { unreported } from "../../clients/room-client/delivery";
 import { Words } from "../../base/words/seat";
@@ -18,7 +19,7 @@ interface NameForm {
 /** row is the class that lays the form out on this page. */
 export function nameForm(room: RoomBase, row: string, label: string, button: string, saved: () => void): NameForm {
   const refused = h("p", { class: "fault small", role: "alert" });
-  const field = h("input", { class: "ql-in", required: true, maxlength: 32, dir: "auto", autocomplete: "nickname", spellcheck: "false" });
+  const field = h("input", { class: "ql-in", required: true, maxlength: nameMax, dir: "auto", autocomplete: "nickname", spellcheck: "false" });
   const save = async (e: Event): Promise<void> => {
     e.preventDefault();
     const name = field.value.trim(), why = await room.name(room.me, name);

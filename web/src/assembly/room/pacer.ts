@@ -1,6 +1,7 @@
 // Tells the room how fast its run plays. The pace follows from the story, which only a page can compute, so a driver's page writes it
 // to the log and every clock follows it. The author of the last change writes at once; other drivers step in if that page is gone.
 
+import { smallMax, spanMsMax, spansMax } from "../../base/bridge/room-rules";
 import type { Pace } from "../../base/bridge/schema";
 import { speedOf, type Player } from "../../model/playback/player";
 import { cruise, cruisingSpeed } from "../../model/playback/cruise";
@@ -15,8 +16,6 @@ const graceMs = 500;
 const cruiseMs = 10_000, stepMs = 100;
 /** The share of such a pace that plays before the next is written. */
 const renewAfter = 0.6;
-/** Limits of the log: a span's virtual and real length, and the spans of one entry. */
-const spanMax = 2 ** 31 - 1, spanMsMax = 60_000, spansMax = 250;
 
 export interface PacerHost {
   readonly state: RoomState;
@@ -42,7 +41,7 @@ export function spansOf(stretches: readonly Part[]): number[] {
     else merged.push(s);
   }
   return merged.flatMap(({ from, to, ms }) => {
-    const length = Math.round(to) - Math.round(from), pieces = Math.min(length, Math.ceil(Math.max(length / spanMax, ms / spanMsMax, 1)));
+    const length = Math.round(to) - Math.round(from), pieces = Math.min(length, Math.ceil(Math.max(length / smallMax, ms / spanMsMax, 1)));
     return Array.from({ length: pieces }, (_, i) => [Math.floor((length * (i + 1)) / pieces) - Math.floor((length * i) / pieces), Math.max(1, Math.round(ms / pieces))]).flat();
   });
 }

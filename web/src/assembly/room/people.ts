@@ -1,5 +1,6 @@
 // Who is here: hands that are up first, then who has something to do, then the others. A press on a name opens what can be done.
 
+import { nameMax } from "../../base/bridge/room-rules";
 import { members } from "../../model/view/view";
 import { fill, h, setAttr, setText } from "../../base/dom/dom";
 import { unreported } from "../../clients/room-client/delivery";
@@ -117,7 +118,7 @@ class Hands {
   readonly #act = tick(Words.mayAct, (on) => this.#give({ act: on }));
   readonly #drive = tick(Words.mayDrive, (on) => this.#give(on ? { act: true, drive: true } : { drive: false }));
   readonly #node = h("select", { class: "ql-in", change: () => this.#own() });
-  readonly #name = h("input", { class: "ql-in", maxlength: 32, dir: "auto", spellcheck: "false", required: true });
+  readonly #name = h("input", { class: "ql-in", maxlength: nameMax, dir: "auto", spellcheck: "false", required: true });
   readonly #wrong = h("p", { class: "fault small", role: "alert" });
   readonly #teach = h("button", { type: "button", class: "ql-b", click: () => this.#give({ teach: !this.#person?.may.teach }) });
   readonly #out = h("button", { type: "button", class: "ql-b danger", click: () => void this.#say(this.#person?.out ? this.room.grant(this.p, this.room.usual ?? {}) : this.room.sendOut(this.p)) });

@@ -1,6 +1,7 @@
 // What the teacher asks, beside the run: options from the engine's own nodes and values, or words of his own; answers that nobody
 // sees before he closes them; and then what the room has said.
 
+import { questionMax } from "../../base/bridge/room-rules";
 import { fill, h, newId, setText } from "../../base/dom/dom";
 import { unreported } from "../../clients/room-client/delivery";
 import { icon, labelOf } from "../../drawing/draw/index";
@@ -85,7 +86,7 @@ function button(label: string, look: string, sign: Element, go: () => unknown): 
 /** A question being made. */
 class AskForm {
   readonly element: HTMLElement;
-  readonly #text = h("input", { class: "ql-in", maxlength: 200, required: true, placeholder: Words.questionExample, autocomplete: "off", list: newId() });
+  readonly #text = h("input", { class: "ql-in", maxlength: questionMax, required: true, placeholder: Words.questionExample, autocomplete: "off", list: newId() });
   readonly #hints = h("datalist", { id: this.#text.getAttribute("list") ?? "" });
   readonly #options = h("textarea", { class: "ql-in", rows: 4, spellcheck: "false" });
   readonly #free = h("input", { type: "checkbox", class: "ql-check" });

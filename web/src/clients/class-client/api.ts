@@ -1,20 +1,23 @@
 // The server's requests for classes, which server/internal/coursework/classes documents. Each rejects with a Refusal.
 
+import type { Request, Responses } from "../../base/bridge/classes";
 import type { Pass } from "../room-client/model";
 import { ask } from "../room-client/passes";
 import type {
   About, ClassKey, Home, Homework, MeetingResults, Overview, Review, Roster, SavedColumn, Score, Status,
 } from "./model";
 
-const send = <T>(verb: string, { id, key }: ClassKey, more: object = {}): Promise<T> =>
-  ask(`/rooms/classes/${verb}`, { ...more, id, key });
+const post = <Verb extends keyof Responses>(verb: Verb, body: Request): Promise<Responses[Verb]> => ask(`/rooms/classes/${verb}`, body);
+
+const send = <Verb extends keyof Responses>(verb: Verb, { id, key }: ClassKey, more: Request = {}): Promise<Responses[Verb]> =>
+  post(verb, { ...more, id, key });
 
 /** access is the site's access key, if it has one. A term lasts at most a year. */
 export const create = (name: string, termEnds: number, access: string): Promise<About & ClassKey> =>
-  ask("/rooms/classes/create", { name, termEnds, access });
+  post("create", { name, termEnds, access });
 
 /** The caller chooses key, 26 to 64 random letters and digits, and stores it first, so that the request can be repeated. */
-export const join = (code: string, name: string, key: string): Promise<Status> => ask("/rooms/classes/join", { code, name, key });
+export const join = (code: string, name: string, key: string): Promise<Status> => post("join", { code, name, key });
 /** Cheap enough for every student to poll. */
 export const status = (student: ClassKey): Promise<Status> => send("status", student);
 export const home = (student: ClassKey): Promise<Home> => send("home", student);
@@ -23,18 +26,14 @@ export const home = (student: ClassKey): Promise<Home> => send("home", student);
  * Returns a pass for the meeting in progress, and its page. Without one, it is refused with the code "no meeting". The teacher can
  * name an earlier meeting, which is refused with "gone" once its room has expired.
  */
-export const enter = (me: ClassKey, meeting?: string): Promise<Pass & { readonly page?: string }> => send("enter", me, { meeting });
+export const enter = ({ id, key }: ClassKey, meeting?: string): Promise<Pass & { readonly page?: string }> =>
+  ask("/rooms/classes/enter", { id, key, meeting });
 
 /** Cheap enough to poll. */
 export const roster = (teacher: ClassKey): Promise<Roster> => send("roster", teacher);
 export const overview = (teacher: ClassKey): Promise<Overview> => send("overview", teacher);
 
-export interface Settings {
-  readonly name?: string;
-  readonly termEnds?: number;
-  readonly deletes?: number;
-  readonly open?: boolean;
-}
+export type Settings = Pick<Request, "name" | "termEnds" | "deletes" | "open">;
 
 export const change = (teacher: ClassKey, to: Settings): Promise<Roster> => send("change", teacher, to);
 /** Every key stays valid. */

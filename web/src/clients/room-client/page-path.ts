@@ -1,9 +1,7 @@
 // The page that shows a room. Its path comes from another participant, so it is checked before the browser goes there.
 
+import { pagePath } from "../../base/bridge/room-pages";
 import type { Room } from "./model";
-
-/** server/rooms/page.go has the same pattern. */
-const pagePath = /^\/(design|(play|labs|roles)(\/(\w|%[89A-F][0-9A-F])([\w.~-]|%[89A-F][0-9A-F])*){1,6})$/;
 
 /** The site's base path, such as "/lab", or "". The server puts it before every site path in a script. */
 const base = "/design".replace(/\/design$/, "");

@@ -1,5 +1,6 @@
 // Where a room stands after so many entries, as the engines' fold tells it, in the words of the model.
 
+import { canAct, canDrive, canOwn, canTeach, canWatch, playingVersion } from "../../base/bridge/room-rules";
 import type { ActionClass, At, RoomLists, RoomUpdate } from "../../base/bridge/schema";
 import { scenarioOf } from "../../model/engine/program";
 import type { Moment } from "../../model/engine/time";
@@ -10,7 +11,7 @@ import type { Answer, Challenge, Clock, Lock, May, Part, Person, Question, Refer
 export type Classes = readonly ActionClass[];
 
 /** The first version of the log in which scenarios play. */
-export const playingVersion = 5;
+export { playingVersion };
 
 /** The responses to fold, each laid over the one before. */
 export type RoomState = Readonly<RoomUpdate & Required<RoomLists>>;
@@ -101,7 +102,7 @@ export function partsOf({ branches, b, questions }: RoomState, log: readonly Ent
 }
 
 /** The rights, as a grant adds them up. */
-export const rights = { watch: 1, act: 2, drive: 4, teach: 8, own: 32 } as const;
+export const rights = { watch: canWatch, act: canAct, drive: canDrive, teach: canTeach, own: canOwn } as const;
 
 export const nothing: May = { act: false, drive: false, teach: false, own: false, lock: [] };
 

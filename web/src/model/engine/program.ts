@@ -1,28 +1,22 @@
 // Separates a text's program from its scenario. It mirrors CutProgram in protocols/scenario.
 
-/** The name of every protocol that a program declares, and of the module that runs it. */
-export const scripted = "script";
+import { etcdPart, ignoredInNames, own, systemRaft } from "../../base/bridge/modules";
 
-/** The module with a site's own Go protocols. They can have a built-in one's name, so only the module says what a session runs. */
-export const own = "own";
-
-/** The module that plays recordings. */
-export const recorded = "recorded";
+// The names of modules. scripted is also the name of every protocol that a program declares. own has a site's own Go protocols, which
+// can have a built-in one's name, so only the module says what a session runs. systemRaft is `system` with the etcd part.
+export { own, recorded, scripted, systemRaft } from "../../base/bridge/modules";
 
 /** Whether a text is a recording: its first line that is not blank or a comment says so. */
 export const isRecording = (text: string): boolean => /^recording[ \t]+\d/.test(/^[ \t\uFEFF]*([^#\s].*)/m.exec(text)?.[1] ?? "");
-
-/** The module `system` with the etcd part. */
-export const systemRaft = "system-raft";
 
 export const isSystem = (module: string): boolean => module === "system" || module === systemRaft;
 
 /** Whether a module is a starter, which has only a few protocols of a full module: see wasm/modules/starters.go. */
 export const isStarter = (module: string | undefined): boolean => module?.endsWith("-starter") ?? false;
 
-/** The smaller module that runs a system's text. Names ignore case and separators. It mirrors ModuleFor in protocols/all. */
+/** The smaller module that runs a system's text. Names ignore case and separators. */
 export const systemModuleOf = (text: string): "system" | typeof systemRaft =>
-  (/^[^\S\r\n]*part\s+\S+\s+etcd(?![a-z\d])/im.test(text.replace(/["._-]/g, "")) ? systemRaft : "system");
+  (etcdPart.test(text.replace(ignoredInNames, "")) ? systemRaft : "system");
 
 /** Whether "Find a bad run" can search a session. A system has too many states, and the model checker's modules have only built-in engines. */
 export const searchable = ({ module }: { module: string }): boolean => !isSystem(module) && module !== own;

@@ -1,14 +1,13 @@
 // The field for the teacher's comment on one student's homework, which saves itself.
 
+import { commentMax } from "../../base/bridge/coursework-limits";
 import { h, newId, setText } from "../../base/dom/dom";
 import * as Say from "../../base/words/gradebook";
 import { Words } from "../../base/words/gradebook";
 import type { HomeworkRecord } from "./homework-record";
 
-const lengthMax = 2000;
-
 export class CommentField {
-  readonly #text = h("textarea", { id: newId(), class: "ql-in", rows: 3, maxlength: lengthMax, dir: "auto" });
+  readonly #text = h("textarea", { id: newId(), class: "ql-in", rows: 3, maxlength: commentMax, dir: "auto" });
   readonly #label = h("label", { for: this.#text.id });
   readonly #status = h("small", { role: "status" }, Words.sentWithGrade);
   readonly element = h("div", { class: "ql-comment" }, this.#label, this.#status, this.#text);

@@ -1,11 +1,12 @@
 // Decides which grades a release sends, and fits them into the server's limits.
 
+import { scoresMax } from "../../base/bridge/coursework-limits";
 import type { Student } from "../assignments/api";
 import type { ReleasedGrade, Review, Score } from "../../clients/class-client/model";
 import type { Grade } from "../grading/model";
 
 /** The sizes are in bytes. They leave room for the comment, and for the rest of the request. */
-const gradeSizeMax = 100_000, batchSizeMax = 480_000, batchLengthMax = 50;
+const gradeSizeMax = 100_000, batchSizeMax = 480_000;
 
 /** The server's JSON takes six bytes for each of these characters. */
 const sizeOf = (score: Score): number => new TextEncoder().encode(JSON.stringify(score).replace(/[<>&\u2028\u2029]/g, "......")).length;
@@ -56,7 +57,7 @@ export function batchesOf(sent: readonly Pick<Standing, "student" | "grade">[], 
     const score = grade ? scoreOf(countedHash(student), grade) : { sha256: "", points: 0, of };
     const size = sizeOf(score);
     let batch = batches.at(-1);
-    if (!batch || batch.scores.length === batchLengthMax || batch.size + size > batchSizeMax) {
+    if (!batch || batch.scores.length === scoresMax || batch.size + size > batchSizeMax) {
       batch = { size: 0, scores: [] };
       batches.push(batch);
     }

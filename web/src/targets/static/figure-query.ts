@@ -1,5 +1,7 @@
 // Applies a URL's query to the figure of a player, sandbox or embed page, as the server does in pages.go, sandbox.go and embed.go.
 
+import { clocksText, momentText, numberText, sentenceEnd, speedText, themeText, wordsText } from "../../base/bridge/query-patterns";
+
 /** A step of a class plan that opens this page's scenario. */
 export interface PlanStep {
   /** The step counts only in this lesson's plan. */
@@ -11,21 +13,21 @@ export interface PlanStep {
 
 /** The values that server/app/embed.go accepts. */
 const valid = {
-  at: /^([0-9]{1,12}(\.[0-9]{1,6})?(us|ms|s|m|h)){1,5}(#[0-9]{1,9})?$/,
-  seed: /^[0-9]{1,19}$/,
-  nodes: /^[0-9]{1,19}$/,
-  show: /^[ -~]{1,500}$/,
-  settings: /^[ -~]{1,500}$/,
-  clocks: /^(lamport|vector)$/,
-  theme: /^(light|dark)$/,
-  play: /^(1\/)?[1-9][0-9]{0,2}$/,
+  at: momentText,
+  seed: numberText,
+  nodes: numberText,
+  show: wordsText,
+  settings: wordsText,
+  clocks: clocksText,
+  theme: themeText,
+  play: speedText,
 };
 
 /** Returns a parameter's value, or "" if it is missing or invalid. */
 function parameter(query: URLSearchParams, name: keyof typeof valid): string {
   const given = query.get(name) ?? "";
   // A time may be followed by the punctuation of the sentence that the link was in.
-  const value = name === "at" ? given.replace(/[.,;:!?)”’]+$/, "") : given;
+  const value = name === "at" ? given.replace(sentenceEnd, "") : given;
   return valid[name].test(value) ? value : "";
 }
 

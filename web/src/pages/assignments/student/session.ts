@@ -3,10 +3,11 @@
 // Each write names the text that it replaces, and the server refuses it as stale if another device has written since. Requests take
 // turns, so each builds on the last. Nothing here touches the DOM.
 
+import { textMax } from "../../../base/bridge/coursework-limits";
 import type { Refusal } from "../../../clients/room-client/model";
 import * as Say from "../../../base/words/hand-in";
 import { Words } from "../../../base/words/hand-in";
-import { textMax, type About, type Own, type Receipt, type Student, type StudentKey } from "../api";
+import type { About, Own, Receipt, Student, StudentKey } from "../api";
 import type * as Api from "../api";
 import { sha256 } from "../../grading/sha256";
 import type { Work } from "./model";

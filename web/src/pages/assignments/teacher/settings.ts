@@ -48,7 +48,7 @@ export function deadlineForm(live: Managed, changed: () => void): HTMLElement {
 function retentionForm(live: LiveRoster): { readonly element: HTMLElement; readonly refresh: () => void } {
   const id = newId(), status = h("p", { role: "status" });
   const input = h("input", { id, class: "ql-in", type: "date", required: true });
-  const latest = (): number => live.now.deletesMax ?? live.now.deletes;
+  const latest = (): number => live.now.deletesMax;
   const refresh = (): void => {
     input.value = dateValue(live.now.deletes);
     input.min = input.value;

@@ -1,5 +1,6 @@
 // The parts of a lobby: how to join, who is here, and the form for your name.
 
+import { nameMax } from "../../../base/bridge/room-rules";
 import { fill, h, setText } from "../../../base/dom/dom";
 import { unreported } from "../../../clients/room-client/delivery";
 import { nickname } from "../../../clients/room-client/nickname";
@@ -58,7 +59,7 @@ export function nameForm(room: TableRoom): HTMLElement {
     setText(result, unreported(refused ?? Words.renamed));
   };
   // People type a name and then wait or press Start, so leaving the field saves it too.
-  const field = h("input", { class: "ql-in", name: "name", required: true, maxlength: 32, dir: "auto", autocomplete: "nickname", spellcheck: "false", value: current(), focus: () => field.select(), change: (e) => void rename(e) });
+  const field = h("input", { class: "ql-in", name: "name", required: true, maxlength: nameMax, dir: "auto", autocomplete: "nickname", spellcheck: "false", value: current(), focus: () => field.select(), change: (e) => void rename(e) });
   let sent = current();
   return h("form", { class: "rp-name", submit: (e) => void rename(e) },
     h("div", { class: "ql-field-row" }, h("label", { class: "ql-field" }, h("span", {}, Invite.Words.yourName), field), h("button", { class: "ql-b" }, Invite.Words.rename)), result);
