@@ -15,23 +15,33 @@ import (
 	"quorumlab/protocols/scenario"
 )
 
-// The commands of visitors, and their results.
-type (
-	// Visit runs one of the visitors' handlers.
-	Visit = machine.Visit
-	// Audit waits for the requests of a route to drain, and reads each back.
-	Audit = machine.Audit
-	// Confirmed is the result of a Visit that succeeded.
-	Confirmed = machine.Confirmed
-	// Failed is the result of a command that did not.
-	Failed = machine.Failed
-	// Refused is the result of a Visit that a fail statement rejected with a reason.
-	Refused = machine.Refused
-	// Audited is the result of an Audit.
-	Audited = machine.Audited
-)
-
 // Language returns the protocol that stands for all systems. It has no roles: scenario.Parse compiles a text's declarations with it.
+//
+// The result is an ordinary [engine.Protocol], so the simulator, the player and the rooms run a system as they run Raft. The
+// package's example has these declarations:
+//
+//	system seed=1
+//	part db replication server=2
+//	visitors people
+//	  on order
+//	    ask api order
+//	service api
+//	  on order
+//	    call db put key=$id value=book
+//
+// They pass through five packages:
+//
+//  1. internal/design parses the lines into a tree of statements. It knows no engine.
+//  2. internal/plan resolves the names. It finds the engine "replication" in internal/parts, checks the put against the
+//     commands of that engine's client, and lays out four machines: people.1, api.1, db.n1 and db.n2. The database's clients
+//     get seats on api.1.
+//  3. This package declares the protocol: a role for each service and each role of a part's servers, the parts' invariants and
+//     goals with "db." before their names, and the system's own goals, audit and stage.
+//  4. During a run, each machine is a node of internal/machine. db.n1 passes its inputs to the engine's server. api.1
+//     interprets its handler, and gives the put to one of its clients.
+//  5. internal/findings judges what the machines have seen of each request, for goals such as double-booked.
+//
+// Three packages build on this: inspect explains a run, edit rewrites a text for the canvas, and exercise grades a design.
 func Language() *engine.Protocol {
 	return &engine.Protocol{Name: scenario.System, Title: "A system of real engines",
 		About: "Services call Envoy, Hystrix, Kafka, Cassandra and other engines, which run unmodified and keep checking their own invariants. " +
@@ -107,7 +117,7 @@ func roles(p *plan.Plan) (roles []engine.Role) {
 			r.Name, r.Help, r.Commands = seat.Part.Name+"."+seat.Role.Name, seat.Role.Help, seat.Role.Commands
 			r.PageCache = seat.Part.Protocol.Assumes.PageCache
 		} else if r.Name, r.Help, r.PageCache = s.Name, "runs the service's handlers", true; s.Visitors {
-			r.Help, r.Outside, r.Commands = "a population of independent clients", true, []any{Visit{Keys: 1}, Audit{}}
+			r.Help, r.Outside, r.Commands = "a population of independent clients", true, []any{machine.Visit{Keys: 1}, machine.Audit{}}
 		}
 		if len(roles) == 0 || roles[len(roles)-1].Name != r.Name {
 			roles = append(roles, r)
@@ -122,9 +132,9 @@ func roles(p *plan.Plan) (roles []engine.Role) {
 func checkCommand(m *plan.Machine, command any) error {
 	var routes []string
 	switch c := command.(type) {
-	case Visit:
+	case machine.Visit:
 		routes = []string{c.Route, c.After}
-	case Audit:
+	case machine.Audit:
 		routes = []string{c.Of, cmp.Or(c.With, plan.AuditRoute)}
 	}
 	for _, route := range routes {
@@ -151,7 +161,7 @@ func declareTypes(c *engine.Protocol, p *plan.Plan) {
 	add(&c.Messages, machine.ServiceRequest{}, machine.ServiceResponse{}, machine.Proxied{}, engine.Closed{}, machine.Survey{}, machine.Backlog{})
 	add(&c.Messages, machine.Flush{}, machine.Flushed{})
 	add(&c.Timers, machine.Timers()...)
-	add(&c.Results, Confirmed{}, Failed{}, Refused{}, Audited{})
+	add(&c.Results, machine.Confirmed{}, machine.Failed{}, machine.Refused{}, machine.Audited{})
 	for _, k := range parts.All() { // not in the order of the text, or one engine's new types would renumber another's
 		if slices.ContainsFunc(p.Parts, func(part *plan.Part) bool { return part.Protocol.Name == k.Protocol.Name }) {
 			c.Later = append(c.Later, k.Protocol.Later[k.LaterInPlace:]...)

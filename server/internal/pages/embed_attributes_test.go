@@ -31,8 +31,7 @@ func TestEveryListOfAttributesAgreesWithTheElement(t *testing.T) {
 	for list, got := range map[string][]string{
 		"english_embed.go": onSite,
 		"embedding.md":     namesIn(t, "../../../web/docs/users/embedding.md", table, tableRow),
-
-		"quorumlab.d.ts": namesIn(t, "../../cmd/assets/npm/quorumlab.d.ts", `(?s)QuorumLabAttributes \{.*?\n\}`, `([a-z-]+)"?\?:`),
+		"quorumlab.d.ts":   namesIn(t, "../../cmd/assets/npm/quorumlab.d.ts", `(?s)QuorumLabAttributes \{.*?\n\}`, `([a-z-]+)"?\?:`),
 	} {
 		slices.Sort(got)
 		if !slices.Equal(got, want) {

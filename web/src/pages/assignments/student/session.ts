@@ -11,10 +11,11 @@
 // - If a write is stale and there are unsaved changes, the student chooses a version, and the last five replaced ones are kept.
 // - A room's shared text is never saved as a student's draft.
 
+import { textMax } from "../../../base/bridge/coursework-limits";
 import type { Refusal } from "../../../clients/room-client/model";
 import * as Say from "../../../base/words/hand-in";
 import { Words } from "../../../base/words/hand-in";
-import { textMax, type About, type Own, type Receipt, type Student, type StudentKey } from "../api";
+import type { About, Own, Receipt, Student, StudentKey } from "../api";
 import type * as Api from "../api";
 import { sha256 } from "../../grading/sha256";
 import type { Work } from "./model";
