@@ -3,8 +3,9 @@ package app
 import (
 	"net/url"
 
-	"quorumlab/server/internal/coursework/answerkey"
+	"quorumlab/protocols/play/answerkey"
 	"quorumlab/server/internal/coursework/assignments"
+	"quorumlab/server/internal/coursework/lessonkey"
 	"quorumlab/server/lesson"
 )
 
@@ -31,7 +32,7 @@ func (m *content) answerKey(l *lesson.Lesson) *answerkey.Key {
 		translation, _ := m.Lessons.Lesson(l.ID, language)
 		translations = append(translations, translation)
 	}
-	return answerkey.Of(l, translations, func(f *lesson.Figure) string {
+	return lessonkey.Of(l, translations, func(f *lesson.Figure) string {
 		scenario, _ := m.Catalog.Scenario(f.Attributes(l.ID)["scenario"])
 		return scenario.Module
 	})

@@ -165,5 +165,5 @@
 // The browser stores the reader's answers under ql-lesson-ID. Under ql-progress it stores the dates on which each lesson was first
 // {"seen": …} and {"done": …}. A lesson is done when all challenges are won, or all predictions and questions are answered. [data-anew]
 // clears both. A won challenge saves its number of actions as challenge-NAME, and the actions as challenge-NAME.attempt. If the lesson is
-// assigned, these notes become the submission: see package server/internal/coursework/answerkey.
+// assigned, these notes become the submission: see package protocols/play/answerkey.
 package lesson

@@ -14,6 +14,9 @@ declare const __RAFT_FIND_SIZE__: number;
 /** The same for users' programs. */
 declare const __SCRIPT_FIND_URL__: string;
 declare const __SCRIPT_FIND_SIZE__: number;
+/** The file of the module that grades lessons, and its length. */
+declare const __LESSON_GRADER_URL__: string;
+declare const __LESSON_GRADER_SIZE__: number;
 /** The URLs of the module that searches an exported site, and of its worker's script. */
 declare const __SEARCH_URL__: string;
 declare const __SEARCH_WORKER_URL__: string;

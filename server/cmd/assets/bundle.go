@@ -54,9 +54,11 @@ func bundle(web string, built, apart []output, id string) ([]output, error) {
 	if err != nil {
 		return nil, err
 	}
+	grader, _ := find(apart, modules.LessonGrader+".wasm")
 	defines := map[string]string{"__MODULE_OF__": strconv.Quote(string(moduleOf)), "__BUILD__": strconv.Quote(id), "__WASM_URLS__": string(moduleURLs), "__WASM_SIZES__": string(moduleSizes),
 		"__CONFIGURABLE__": configurable(),
 		"__PART_SIZE__":    strconv.Itoa(manifest.PartSize), "__BRIDGE__": strconv.Itoa(bridge.Version),
+		"__LESSON_GRADER_URL__": strconv.Quote(grader.Path), "__LESSON_GRADER_SIZE__": strconv.Itoa(grader.Size),
 		"__FIND_URL__": strconv.Quote(apart[0].Path), "__FIND_SIZE__": strconv.Itoa(apart[0].Size),
 		"__RAFT_FIND_URL__": strconv.Quote(apart[1].Path), "__RAFT_FIND_SIZE__": strconv.Itoa(apart[1].Size),
 		"__SCRIPT_FIND_URL__": strconv.Quote(apart[2].Path), "__SCRIPT_FIND_SIZE__": strconv.Itoa(apart[2].Size)}

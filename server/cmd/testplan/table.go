@@ -62,6 +62,7 @@ func rules() []rule {
 
 		// Lessons
 		{paths: []string{"lessons/*/*"}, scope: lesson, suites: []string{"site"}, narrowed: []string{"lessons", "wasm", "drawing", "browser-lesson-page", "browser-challenges", "browser-class"}},
+		{paths: []string{"protocols/play/answerkey", "wasm/cmd/lesson-grader", "wasm/internal/lessongrade", "web/src/pages/grading/lesson-*"}, suites: []string{"wasm-bridge", "browser-lessons"}},
 		{paths: []string{"lessons", "server/lesson", "server/lesson/interview"}, suites: []string{"lessons", "site", "browser-lessons"}},
 
 		// The kernel, then the engines and the parts that they share
@@ -182,7 +183,7 @@ func suites() []suite {
 		{name: "wasm-bridge", pkg: "wasm", tests: []string{"TestARecordingReplaysExactlyNativelyAndAsWebAssembly"}},
 		{name: "wasm-search", pkg: "wasm", tests: []string{"TestTheModuleSearchesEachProtocolAsNatively", "TestEachKnownMistakeIsFoundAndToldAsARunThatBreaksTheSame"}, subtests: byProtocol},
 		{name: "wasm-search", pkg: "wasm", tests: []string{"find_test.go"}},
-		{name: "wasm-bridge", pkg: "wasm", tests: []string{"rooms_test.go", "TestARunThatReachesAGoalIsReported", "TestACounterexampleReplaysWithoutManualStepping"}},
+		{name: "wasm-bridge", pkg: "wasm", tests: []string{"lesson_test.go", "rooms_test.go", "TestARunThatReachesAGoalIsReported", "TestACounterexampleReplaysWithoutManualStepping"}},
 
 		{name: "programs", pkg: "wasm", tests: []string{"program_test.go"}},
 

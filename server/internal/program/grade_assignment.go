@@ -10,6 +10,7 @@ import (
 
 	"quorumlab/protocols/engine/say"
 	"quorumlab/server/internal/coursework/grading"
+	"quorumlab/server/internal/coursework/lessonkey"
 )
 
 // assignmentTime is the default of --max-time for an assignment. The limit on work comes first, even on a slow machine.
@@ -52,7 +53,7 @@ func (m *Main) gradeAssignment(ctx context.Context, g *grading.Grader, a *gradin
 		return fmt.Errorf("%s has submissions to %q, which is not a %s; try `grade %[1]s`", name, a.Work, kind)
 	}
 	if g.Lesson != nil {
-		if err := g.Lesson.Check(m.protocol); err != nil {
+		if err := lessonkey.Check(g.Lesson, m.protocol); err != nil {
 			return fmt.Errorf("%s: %w; use the program that served the lesson", name, err)
 		}
 	}

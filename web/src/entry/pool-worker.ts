@@ -11,6 +11,7 @@ const files = {
   find: [__FIND_URL__, __FIND_SIZE__],
   raft: [__RAFT_FIND_URL__, __RAFT_FIND_SIZE__],
   script: [__SCRIPT_FIND_URL__, __SCRIPT_FIND_SIZE__],
+  "lesson-grader": [__LESSON_GRADER_URL__, __LESSON_GRADER_SIZE__],
   system: [__WASM_URLS__["system"] ?? "", __WASM_SIZES__["system"] ?? 0],
   "system-raft": [__WASM_URLS__["system-raft"] ?? "", __WASM_SIZES__["system-raft"] ?? 0],
 } as const;

@@ -1,2 +1,2 @@
-// Package gradingtest tests the graders of web/src/pages/grading under Node.
+// Package gradingtest checks, under Node, that a lesson's page reads a submission as the grader does.
 package gradingtest

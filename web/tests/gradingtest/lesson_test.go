@@ -8,9 +8,9 @@ import (
 	"quorumlab/web/tests/internal/testkit"
 )
 
-// Package answerkey tests the native grader on the same cases.
-func TestALessonsAnswersScoreAsTheyDoNatively(t *testing.T) {
-	cases, err := os.ReadFile("../../../server/internal/coursework/answerkey/testdata/grades.json")
+// Package answerkey tests the grader on the same cases.
+func TestARestoredDraftHasTheOptionsThatAreGraded(t *testing.T) {
+	cases, err := os.ReadFile("../../../protocols/play/answerkey/testdata/grades.json")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -28,7 +28,7 @@ func TestOnlyASubmissionsOwnFaultCostsItPoints(t *testing.T) {
 func TestAPoolWorkerFailsARequestDuringWhichGoExits(t *testing.T) {
 	prereq.Require(t, prereq.Node)
 	defines := map[string]string{"__WASM_URLS__": "{}", "__WASM_SIZES__": "{}"}
-	for _, module := range []string{"__FIND", "__RAFT_FIND", "__SCRIPT_FIND"} {
+	for _, module := range []string{"__FIND", "__RAFT_FIND", "__SCRIPT_FIND", "__LESSON_GRADER"} {
 		defines[module+"_URL__"], defines[module+"_SIZE__"] = `""`, "0"
 	}
 	worker := testkit.Bundle(t, api.BuildOptions{EntryPoints: []string{"../../src/entry/pool-worker.ts"}, Format: api.FormatIIFE, Define: defines,

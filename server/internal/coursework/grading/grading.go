@@ -23,9 +23,9 @@ import (
 
 	"quorumlab/protocols/compose/exercise"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/play/answerkey"
 	"quorumlab/protocols/script"
 	"quorumlab/protocols/script/lab"
-	"quorumlab/server/internal/coursework/answerkey"
 	"quorumlab/server/internal/program/child"
 )
 

@@ -2,8 +2,9 @@ package grading
 
 import (
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/play/answerkey"
 	"quorumlab/protocols/script/lab"
-	"quorumlab/server/internal/coursework/answerkey"
+	"quorumlab/server/internal/coursework/lessonkey"
 )
 
 // assignLesson makes g grade with a lesson's key. Each item that has points becomes a check.
@@ -22,7 +23,7 @@ func (g *Grader) assignLesson(spec string) (err error) {
 
 // gradeLesson sends a result for each of those checks.
 func gradeLesson(key *answerkey.Key, text string, lookup func(name string) *engine.Protocol, send func(lab.Result)) error {
-	return key.Grade(text, lookup, func(it *answerkey.Item, r answerkey.Result) {
+	return key.Grade(text, lessonkey.Replayer(lookup), func(it *answerkey.Item, r answerkey.Result) {
 		switch {
 		case it.Points() == 0:
 		case r.Passed:

@@ -13,7 +13,7 @@ import (
 // load reads the tables of the repository in root. It ignores generated code and function bodies, which need not compile yet.
 func load(root string) (*model, error) {
 	config := &packages.Config{Dir: root, Mode: packages.LoadAllSyntax &^ packages.NeedTypesInfo, Fset: token.NewFileSet(), ParseFile: parse}
-	roots, err := packages.Load(config, schemaPackage, configPackage, roomlogPackage, wirePackage)
+	roots, err := packages.Load(config, schemaPackage, configPackage, lessonPackage, roomlogPackage, wirePackage)
 	if err != nil {
 		return nil, err
 	}
@@ -29,7 +29,7 @@ func load(root string) (*model, error) {
 			files = append(files, p.Syntax...)
 		}
 	}
-	m, err := newModel(config.Fset, files, byPath[schemaPackage].Types, byPath[configPackage].Types)
+	m, err := newModel(config.Fset, files, byPath[schemaPackage].Types, byPath[configPackage].Types, byPath[lessonPackage].Types)
 	m.roomlog, m.wire = byPath[roomlogPackage], byPath[wirePackage]
 	m.root = root
 	return m, err

@@ -14,6 +14,8 @@ const (
 	schemaPackage = "quorumlab/wasm/internal/schema"
 	// configPackage gets only TypeScript types. It has its own table, so that other modules don't link the types of its responses.
 	configPackage = "quorumlab/wasm/internal/configure"
+	// lessonPackage is the same for the grader of lessons.
+	lessonPackage = "quorumlab/wasm/internal/lessongrade"
 
 	roomlogPackage = "quorumlab/protocols/play/roomlog"
 	wirePackage    = "quorumlab/server/rooms/wire"

@@ -1,7 +1,7 @@
 // Types that look up a request's response by its verb, in the generated tables. A request must be a string literal or a template that
 // begins with its verb. The compiler does not check its arguments.
 
-import type { DesignRequests, LabRequests, ModuleRequests, RoleRequests, RoomRequests, SearchRequests, SessionRequests, TrialRequests } from "./schema";
+import type { DesignRequests, LabRequests, LessonRequests, ModuleRequests, RoleRequests, RoomRequests, SearchRequests, SessionRequests, TrialRequests } from "./schema";
 
 /** The name of a WebAssembly module, as assigned by the asset builder. */
 export type ModuleName = string;
@@ -10,7 +10,7 @@ export type ModuleName = string;
 export interface EngineRequests extends ModuleRequests, SessionRequests, RoomRequests, RoleRequests, DesignRequests {}
 
 /** What the pool's workers answer. */
-export interface PoolRequests extends SearchRequests, TrialRequests, LabRequests, DesignRequests {}
+export interface PoolRequests extends SearchRequests, TrialRequests, LabRequests, LessonRequests, DesignRequests {}
 
 /** A request with one of these verbs. */
 export type Line<Verb> = Verb extends string ? Verb | `${Verb} ${string}` | `${Verb}\n${string}` : never;

@@ -272,6 +272,15 @@ export interface ConfigRequests {
   read: Reading;
 }
 
+/** LessonRequests are all that the module lesson-grader handles. It is dispatched by hand, and encoding/json encodes its responses. */
+export interface LessonRequests {
+  /**
+   * score: grades a submission, up to the first attempt that has not been replayed. The body is JSON, with the strings spec and
+   * submission, and the list replays.
+   */
+  score: LessonProgress;
+}
+
 /** AcceptedFiles has names such as server.properties. */
 export interface AcceptedFiles {
   names: string[];
@@ -1505,6 +1514,35 @@ export interface LabSuggestion {
 
 export type Layout = "chain" | "keyspace" | "ring" | "star" | "tiers";
 
+/** A LessonGrade has a part for each item that is graded so far. */
+export interface LessonGrade {
+  points: number;
+  /** for the whole lesson */
+  of: number;
+  parts: LessonPart[];
+  /** why the submission couldn't be read or a replay didn't finish, or "" */
+  note: string;
+  /** a replay crashed or hung */
+  cutOff?: boolean;
+}
+
+/** A LessonPart is the result of one item. */
+export interface LessonPart {
+  title: string;
+  passed: boolean;
+  points: number;
+  of: number;
+  text: string;
+  /** a link */
+  replay?: string;
+}
+
+/** LessonProgress has the final grade, unless an attempt is pending. */
+export interface LessonProgress {
+  grade: LessonGrade;
+  pending?: PendingAttempt;
+}
+
 export interface LineCursor {
   name: string;
   at: number;
@@ -1812,6 +1850,22 @@ export interface Pause {
   reason: string;
 }
 
+/** A PendingAttempt is for the page to replay. Only its actions come from the submission. */
+export interface PendingAttempt {
+  /** the scenario's name on the site */
+  figure: string;
+  module: string;
+  scenario: string;
+  rules: string;
+  actions: string;
+  /** in each step of the replay */
+  sliceEvents: number;
+  /** steps, after which it has reached the event limit */
+  slicesMax: number;
+  /** Earlier has the request's replays. The next request has these, and then this attempt's. */
+  earlier?: ReplayResult[];
+}
+
 /** A Place is a line of one of the files. */
 export interface Place {
   /** its index */
@@ -1901,6 +1955,19 @@ export interface RegionFrame {
 export interface Replay {
   events: number;
   hash: string;
+}
+
+export type ReplayEnd = "cut-off" | "event-limit" | "missed" | "reached" | "refused";
+
+/** A ReplayResult is what the replay of an attempt showed. */
+export interface ReplayResult {
+  end: ReplayEnd;
+  /** it missed or was refused */
+  why?: string;
+  /** the hidden seed on which it missed, from 1; 0 for the scenario's own */
+  seed?: number;
+  /** a scenario on the command line, and a link in the browser */
+  run?: string;
 }
 
 /** A Report says how some files configure a protocol. */

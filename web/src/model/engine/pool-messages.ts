@@ -2,8 +2,8 @@
 
 import type { Coming } from "./download";
 
-/** Which module a pool uses: the one for the protocols built on etcd's libraries, for users' programs, for systems, or for all others. */
-export type PoolKind = "find" | "raft" | "script" | "system" | "system-raft";
+/** Which module a pool uses: find for most protocols, raft for those on etcd's libraries, script for users' programs, or the one named. */
+export type PoolKind = "find" | "raft" | "script" | "system" | "system-raft" | "lesson-grader";
 
 /** Messages to a worker: first which module to use, with the compiled module if there is one, and then requests. */
 export type ToPooled = { readonly module: WebAssembly.Module | undefined; readonly kind: PoolKind } | { readonly request: string };

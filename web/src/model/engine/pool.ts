@@ -166,6 +166,9 @@ export const pool = new Pool("find");
 const raftPool = new Pool("raft"), scriptPool = new Pool(scripted);
 const systemPools = { system: new Pool("system"), [systemRaft]: new Pool(systemRaft) };
 
+/** The pool that grades lessons. */
+export const lessonPool = new Pool("lesson-grader");
+
 /** The pool that grades a design. */
 export const systemPoolOf = (design: string): Pool => systemPools[systemModuleOf(design)];
 

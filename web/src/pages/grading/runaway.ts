@@ -1,4 +1,4 @@
-// What the graders of labs and designs do about a submission that stops its worker.
+// What the graders do about a submission that stops its worker.
 
 import type { Hung } from "../../model/engine/failures";
 import * as Say from "../../base/words/grading";

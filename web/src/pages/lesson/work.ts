@@ -2,7 +2,7 @@
 
 import { offerHandIn, type Work } from "../assignments/student/work";
 import { h } from "../../base/dom/dom";
-import { chosen, dontKnow, impossible, itemsOf, match, parseSubmission, printSubmission, wordingOf, type Answer, type Item } from "../grading/lesson-answers";
+import { chosen, dontKnow, impossible, itemsOf, match, parseSubmission, printSubmission, wordingOf, type Answer, type Item } from "./submission";
 import type { Material } from "../grading/model";
 import * as Say from "../../base/words/lesson-work";
 import { Words } from "../../base/words/lesson-work";

@@ -1,46 +1,13 @@
-package answerkey_test
+package lessonkey_test
 
 import (
-	"cmp"
-	"encoding/json"
-	"os"
 	"strings"
 	"testing"
 
 	"quorumlab/protocols/all"
-	"quorumlab/server/internal/coursework/answerkey"
+	"quorumlab/protocols/play/answerkey"
+	"quorumlab/server/internal/coursework/lessonkey"
 )
-
-// web/tests/gradingtest runs the browser's grader on the same cases. An item that a case doesn't list has no answer.
-func TestAnswersSurviveEditsAndJunkEarnsNothing(t *testing.T) {
-	var file struct {
-		Key   answerkey.Key
-		Cases []struct {
-			Name, Submission string
-			Points           int
-			Texts            map[string]string
-			Malformed        bool
-		}
-	}
-	text, err := os.ReadFile("testdata/grades.json")
-	if err := cmp.Or(err, json.Unmarshal(text, &file)); err != nil || len(file.Cases) == 0 {
-		t.Fatal(err)
-	}
-	for _, c := range file.Cases {
-		total, sent := 0, 0
-		err := file.Key.Grade(c.Submission, nil, func(it *answerkey.Item, r answerkey.Result) {
-			if sent++; r.Passed {
-				total += it.Points()
-			}
-			if want := cmp.Or(c.Texts[it.ID], "No answer."); r.Text != want {
-				t.Errorf("%s: %s: got %q, want %q", c.Name, it.ID, r.Text, want)
-			}
-		})
-		if err != nil || total != c.Points || answerkey.IsSubmission(c.Submission) == c.Malformed || sent != len(file.Key.Items) {
-			t.Errorf("%s %q: got %d points for %d items, %v", c.Name, c.Submission, total, sent, err)
-		}
-	}
-}
 
 func TestAnAttemptCannotChangeItsChallenge(t *testing.T) {
 	k := &answerkey.Key{Items: []answerkey.Item{{
@@ -64,7 +31,8 @@ func TestAnAttemptCannotChangeItsChallenge(t *testing.T) {
 		}
 	}
 	k.Items[0].Scenario = "cluster unknown\n"
-	if err := k.Grade(submission(answers{{"id": "challenge-a", "actions": ""}}), all.Protocol, func(*answerkey.Item, answerkey.Result) {}); err == nil || k.Check(all.Protocol) == nil {
+	err := k.Grade(submission(answers{{"id": "challenge-a", "actions": ""}}), lessonkey.Replayer(all.Protocol), func(*answerkey.Item, answerkey.Result) {})
+	if err == nil || lessonkey.Check(k, all.Protocol) == nil {
 		t.Error("a missing engine gave a grade")
 	}
 }

@@ -1,4 +1,4 @@
-// A lesson's key, and a student's answers to it. server/internal/coursework/answerkey documents both, and matches them in the same way.
+// Writes a lesson's submission, and reads one back when a draft is restored. protocols/play/answerkey documents the key and the format.
 
 export interface Option {
   readonly value: string;

@@ -1,4 +1,4 @@
-package answerkey_test
+package lessonkey_test
 
 import (
 	"encoding/json"
@@ -10,8 +10,9 @@ import (
 
 	"quorumlab/lessons"
 	"quorumlab/protocols/all"
+	"quorumlab/protocols/play/answerkey"
 	"quorumlab/protocols/play/challenge"
-	"quorumlab/server/internal/coursework/answerkey"
+	"quorumlab/server/internal/coursework/lessonkey"
 	"quorumlab/server/lesson"
 )
 
@@ -24,7 +25,7 @@ func submission(as answers) string {
 
 func keyOf(t *testing.T, l *lesson.Lesson) *answerkey.Key {
 	t.Helper()
-	k, err := answerkey.Parse(answerkey.Of(l, nil, func(*lesson.Figure) string { return "core" }).String())
+	k, err := answerkey.Parse(lessonkey.Of(l, nil, func(*lesson.Figure) string { return "core" }).String())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -33,7 +34,7 @@ func keyOf(t *testing.T, l *lesson.Lesson) *answerkey.Key {
 
 func points(t *testing.T, k *answerkey.Key, as answers) (total int, texts []string) {
 	t.Helper()
-	err := k.Grade(submission(as), all.Protocol, func(it *answerkey.Item, r answerkey.Result) {
+	err := k.Grade(submission(as), lessonkey.Replayer(all.Protocol), func(it *answerkey.Item, r answerkey.Result) {
 		if texts = append(texts, it.ID+": "+r.Text); r.Passed {
 			total += it.Points()
 		}
@@ -164,7 +165,7 @@ func TestAnswersFollowQuestionsAndOptionsThatAreMoved(t *testing.T) {
 	}
 	german := *l
 	german.Language = "de"
-	for _, it := range answerkey.Of(l, []*lesson.Lesson{&german}, func(*lesson.Figure) string { return "" }).Items {
+	for _, it := range lessonkey.Of(l, []*lesson.Lesson{&german}, func(*lesson.Figure) string { return "" }).Items {
 		if len(it.Wordings) != 2 || it.Wordings[1].Language != "de" {
 			t.Errorf("%s lacks its translation", it.ID)
 		}

@@ -1,6 +1,8 @@
-// Package answerkey grades lessons. A [Key] has all that this needs, and is an assigned lesson's spec. The browser's grader,
-// web/src/pages/grading/lesson-grader.ts, reads the same key and must give the same grades; web/tests/gradingtest compares the two.
-// web/docs/users/teaching.md has the scoring rules.
+// Package answerkey grades lessons, for the command line and, as the module lesson-grader, for the teacher's browser. A [Key] has all
+// that this needs, and is an assigned lesson's spec. web/docs/users/teaching.md has the scoring rules.
+//
+// The package links no engine. [Key.Grade] passes each attempt at a challenge to a [Replayer], which runs it where its engine is: in a
+// child process, or in a worker with the figure's module.
 //
 // # Submissions
 //

@@ -27,26 +27,36 @@ func IsSubmission(text string) bool {
 	return ok
 }
 
-// parseSubmission decodes into maps, because struct fields match names in any case, and the browser's grader doesn't.
+// An object is a JSON object whose members are decoded only on request. Struct fields would match names in any case, which a lesson's
+// page doesn't. Values of type any would be decoded recursively, and deeply nested junk would overflow a browser's stack.
+type object map[string]json.RawMessage
+
+// member returns the zero value for a member that is missing or has another type.
+func member[T any](o object, name string) (value T) {
+	if json.Unmarshal(o[name], &value) != nil {
+		return *new(T)
+	}
+	return value
+}
+
 func parseSubmission(text string) (s submission, ok bool) {
-	var all map[string]any
+	var all object
 	err := json.Unmarshal([]byte(text), &all)
-	list, ok := all["answers"].([]any)
-	if err != nil || !ok || all["version"] != float64(version) {
+	list := member[[]json.RawMessage](all, "answers")
+	if err != nil || list == nil || member[float64](all, "version") != Version {
 		return s, false
 	}
-	s.language, _ = all["language"].(string)
+	s.language = member[string](all, "language")
 	for _, entry := range list {
-		members, _ := entry.(map[string]any)
-		member := func(name string) string {
-			value, _ := members[name].(string)
-			return value
+		var o object
+		if json.Unmarshal(entry, &o) != nil {
+			continue
 		}
-		a := answer{id: member("id"), asked: member("asked"), choice: member("choice"), chose: member("chose"), text: member("text")}
-		if actions, ok := members["actions"].(string); ok {
-			a.actions = &actions
-		}
-		s.answers = append(s.answers, a)
+		s.answers = append(s.answers, answer{
+			id: member[string](o, "id"), asked: member[string](o, "asked"),
+			choice: member[string](o, "choice"), chose: member[string](o, "chose"),
+			text: member[string](o, "text"), actions: member[*string](o, "actions"),
+		})
 	}
 	return s, true
 }
