@@ -59,7 +59,7 @@ func makeModule(t testing.TB, name, file string) error {
 	if site := os.Getenv(siteEnv); site != "" {
 		return unpackModule(os.DirFS(site), name, file)
 	}
-	testinput.WasmPackages(t, "./"+name)
+	testinput.WasmPackages(t, "./cmd/"+name)
 	if !*drafts {
 		return modules.Build("..", name, file)
 	}
