@@ -57,7 +57,10 @@ func (s *Server) indexedPaths() []string {
 			}
 		}
 	}
-	paths = append(paths, "/labs", "/labs/new", "/labs/reference", "/labs/reference/scenarios")
+	for _, p := range manualPages() {
+		paths = append(paths, p.Path)
+	}
+	paths = append(paths, "/labs", "/labs/new")
 	for _, l := range s.labs() {
 		paths = append(paths, "/labs/"+l.ID)
 	}
@@ -70,7 +73,10 @@ func (s *Server) indexedPaths() []string {
 		}
 	}
 	for _, p := range now.Catalog.AndSystems(now.Catalog.Protocols()) {
-		paths = append(paths, "/protocols/"+p.Name, "/play/"+p.Name)
+		if !p.IsSystem() { // the reference of systems is a page of the manual
+			paths = append(paths, "/protocols/"+p.Name)
+		}
+		paths = append(paths, "/play/"+p.Name)
 		if p.Sandbox != nil {
 			paths = append(paths, "/protocols/"+p.Name+"/scenarios")
 		}

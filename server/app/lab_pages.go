@@ -5,7 +5,6 @@ import (
 	"net/http"
 	"slices"
 
-	"quorumlab/protocols/scenario"
 	"quorumlab/server/catalog"
 	"quorumlab/server/internal/content/labs"
 	"quorumlab/server/internal/pages"
@@ -75,22 +74,6 @@ func (s *Server) freeLab(w http.ResponseWriter, r *http.Request) {
 	s.page(w, r, http.StatusOK, page.Page())
 }
 
-// labReference serves one of labDocs.
-func (s *Server) labReference(w http.ResponseWriter, r *http.Request) {
-	doc := renderedLabDocs()[r.URL.Path]
-	about, page := s.words.LabsOrEnglish().ReferenceAbout, pages.LabReference{Document: doc}
-	if systems, ok := s.now().Catalog.Protocol(scenario.System); ok && r.URL.Path == systemReference {
-		if !systems.IsSystem() { // a user's protocol has that name, and so this address
-			r.SetPathValue("protocol", systems.Name)
-			s.reference(w, r)
-			return
-		}
-		about, page.Examples, page.Systems = systems.About, "/play/"+systems.Name, systems
-	}
-	page.Frame = s.withLabAssets(r, s.reader(r, doc.Heading, about), "")
-	s.page(w, r, http.StatusOK, page.Page())
-}
-
 // labFrame is the frame of a page with the editor.
 func (s *Server) labFrame(r *http.Request, title, description string) pages.Frame {
 	return s.withLabAssets(r, s.figured(s.frame(r, title, description)), "lab.js")
@@ -130,7 +113,6 @@ func (s *Server) labSearchPages() []catalog.Page {
 	found := []catalog.Page{
 		{Path: "/labs", Name: words.Title, Says: words.Description, Asked: []string{words.Asked}},
 		{Path: "/labs/new", Name: words.Free, Says: words.FreeAbout, Asked: []string{words.FreeAsked}},
-		{Path: "/labs/reference", Name: words.Reference, Says: words.ReferenceAbout},
 	}
 	for _, l := range s.labs() {
 		found = append(found, catalog.Page{Path: pages.LabPath(l.ID), Name: pages.Put(words.Named, "title", l.Title), Says: l.Summary})

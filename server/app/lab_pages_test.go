@@ -5,7 +5,6 @@ import (
 	"io/fs"
 	"net/http"
 	"os"
-	"regexp"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -35,8 +34,8 @@ func TestTheLabsAreListedInOrderAndCanBeFound(t *testing.T) {
 		listed = append(listed, `href="/labs/`+l.ID+`"`, html.EscapeString(l.Summary), `data-score="`+l.ID+`"`)
 		mapped = append(mapped, "/labs/"+l.ID+"</loc>")
 	}
-	has(t, s, "/labs", append([]string{"/assets/labs-", `href="/labs/new"`, `href="/labs/reference"`}, listed...)...)
-	has(t, s, "/sitemap.xml", append([]string{"/labs</loc>", "/labs/new</loc>", "/labs/reference</loc>"}, mapped...)...)
+	has(t, s, "/labs", append([]string{"/assets/labs-", `href="/labs/new"`, `href="/docs/python"`}, listed...)...)
+	has(t, s, "/sitemap.xml", append([]string{"/labs</loc>", "/labs/new</loc>"}, mapped...)...)
 	has(t, s, "/about", `href="/labs"`)
 	has(t, s, "/find?q=at-most-once+rpc+lab", `href="/labs/at-most-once-rpc"`)
 }
@@ -119,22 +118,5 @@ func TestTheFreeEditorOffersEveryExample(t *testing.T) {
 		if _, err := scenario.Parse(e.Text, declare.Lookup(nil)); err != nil {
 			t.Errorf("%s: %v", e.File, err)
 		}
-	}
-}
-
-func TestTheLanguageReferenceHasNoRelativeLinks(t *testing.T) {
-	s := start(t, nil)
-	has(t, s, "/labs/reference", "Writing a protocol in Python</h1>", `href="/labs/reference/scenarios"`, "<table")
-	for _, path := range labDocs {
-		for _, m := range regexp.MustCompile(`href="([^"]*)"`).FindAllStringSubmatch(s.ask(t, "GET", path).body, -1) {
-			if !regexp.MustCompile(`^(/|#|https?://)`).MatchString(m[1]) {
-				t.Errorf("%s links to %s", path, m[1])
-			}
-		}
-	}
-	const code = "`f[0](x)`\n```\ng[1](y)\n```\n[c](https://a.example/x.md) [d](#top) "
-	got := siteLinks(languageReference, code+"[a](scenarios.md#faults) [`b`](script.go)")
-	if want := code + "[a](/labs/reference/scenarios#faults) `b`"; got != want {
-		t.Errorf("got %q, want %q", got, want)
 	}
 }

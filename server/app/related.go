@@ -48,5 +48,6 @@ func (s *Server) newFinder(path []catalog.Lesson, c *catalog.Catalog) *catalog.F
 		questions = append(questions, catalog.Page{Path: pages.DesignExercisePath(e), Name: e.Title, Says: strings.TrimSuffix(s.words.Interview.Title+" · "+e.Summary, " · "),
 			Asked: append(e.Keywords, "system design exercise")})
 	}
-	return catalog.NewFinder(path, c, slices.Concat(s.words.Find.Pages, s.labSearchPages(), s.assignSearchPages(), []catalog.Page{s.gameSearchPage(c)})).WithQuestions(questions)
+	return catalog.NewFinder(path, c, slices.Concat(s.words.Find.Pages, s.labSearchPages(), s.assignSearchPages(), []catalog.Page{s.gameSearchPage(c)})).
+		WithQuestions(questions).WithManual(s.manualSearchPages())
 }

@@ -32,9 +32,7 @@ func (s *Server) routes() *http.ServeMux {
 	mux.Handle("/labs", s.reading(s.labIndex))
 	mux.Handle("/labs/new", s.reading(s.freeLab))
 	mux.Handle("/labs/{id}", s.reading(s.lab))
-	for _, path := range labDocs {
-		mux.Handle(path, s.reading(s.labReference))
-	}
+	s.routeManual(mux)
 	mux.Handle("/interview", s.reading(s.interview))
 	mux.Handle("/interview/practice", s.reading(s.practice))
 	mux.Handle("/interview/{id}", s.reading(s.question))

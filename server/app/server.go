@@ -122,6 +122,7 @@ func New(c Config) (*Server, error) {
 		{"practice.js", &s.files.PracticeScript},
 		{"find.js", &s.files.Finder},
 		{"lists.css", &s.files.Lists},
+		{"manual.css", &s.files.Manual},
 		{"map.css", &s.files.Map},
 		{"map.js", &s.files.MapScript},
 		{"begin.js", &s.files.Begin},

@@ -122,6 +122,7 @@ func sampleAssets(t *testing.T) *assets.Assets {
 		{"practice.js", "practice-WWWWWWWW.js", "text/javascript; charset=utf-8"},
 		{"find.js", "find-SSSSSSSS.js", "text/javascript; charset=utf-8"},
 		{"lists.css", "lists-TTTTTTTT.css", "text/css; charset=utf-8"},
+		{"manual.css", "manual-ZZZZZZZZ.css", "text/css; charset=utf-8"},
 		{"map.css", "map-WWWWWWWW.css", "text/css; charset=utf-8"},
 		{"evidence.css", "evidence-ZZZZZZZZ.css", "text/css; charset=utf-8"},
 		{"glossary.css", "glossary-ZZZZZZZZ.css", "text/css; charset=utf-8"},

@@ -1,12 +1,14 @@
 package app
 
 import (
+	"maps"
 	"net/http"
 	"slices"
 	"strings"
 
 	"quorumlab/protocols/scenario"
 	"quorumlab/server/catalog"
+	"quorumlab/server/internal/content/manual"
 	"quorumlab/server/internal/pages"
 	"quorumlab/server/lesson"
 )
@@ -18,6 +20,7 @@ func (s *Server) Handler() http.Handler { return s.site }
 // the assets, the sitemap and the link previews.
 func (s *Server) StaticPaths() []string {
 	paths := append(s.indexedPaths(), "/find", "/protocols", "/interview/practice", "/room", "/element.js", "/scenarios/all.json")
+	paths = slices.AppendSeq(paths, maps.Keys(manual.Aliases))
 	now := s.now()
 	for _, name := range runnable(now.Catalog) {
 		paths = append(paths, "/play/"+name, "/embed/"+name, "/scenarios/"+name+".json", "/scenarios/"+name+".txt")

@@ -24,6 +24,8 @@ type Finder struct {
 type Page struct {
 	Path, Name, Says string
 	Asked            []string // questions that it answers
+	Label            string   // what a result calls it, if not "page"
+	Text             string   // the text of a page or section of the manual
 }
 
 // Found is one search result. One of Lesson, Protocol, Run, Page and Coming is set.

@@ -14,15 +14,6 @@ func ReadDocument(files fs.FS, file string, head any) (*Lesson, Problems) {
 	return l, read(files, l, func(p *parser, text string) { p.decode(p.headLine, text, head) })
 }
 
-// Markdown renders a text that has no front matter and no files beside it. It leaves out raw HTML and unsafe link destinations.
-func Markdown(source string) string {
-	l := newDocument(".", "")
-	p := &parser{files: noFiles{}, lesson: l, source: []byte(source), ids: map[string]bool{}, nodes: nodeNames(noFiles{}, l.ID, "")}
-	p.markdown = p.renderer()
-	p.body()
-	return HTML(l.Blocks) + l.Footnotes
-}
-
 func newDocument(id, file string) *Lesson {
 	return &Lesson{ID: id, Language: English, File: file, Custom: true, document: true}
 }
@@ -42,7 +33,3 @@ func HTML(blocks []Block) string {
 	}
 	return b.String()
 }
-
-type noFiles struct{}
-
-func (noFiles) Open(string) (fs.File, error) { return nil, fs.ErrNotExist }

@@ -3,7 +3,7 @@ package docs
 
 import "embed"
 
-// Files has the users' pages, users/NAME.md.
+// Files has the index, the changelog, the users' pages (users/NAME.md) and the pictures.
 //
-//go:embed users/*.md
+//go:embed README.md CHANGELOG.md users/*.md pictures/*.png
 var Files embed.FS

@@ -66,7 +66,7 @@ func howToOpen(test, text string, p *engine.Protocol) string {
 		shell.Line(path), shell.Line(page))
 	if slices.ContainsFunc(p.Roles, isUsers) {
 		commands += "\nquorumlab lacks your protocol " + p.Name + "; in its place, use a program that calls site.Main " +
-			"(see web/docs/users/own-module.md)"
+			"(see /docs/own-module on the site)"
 	}
 	return commands
 }

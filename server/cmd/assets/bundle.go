@@ -75,7 +75,7 @@ func bundle(web string, built, apart []output, id string) ([]output, error) {
 	}
 	styles, err := esbuild(web, api.BuildOptions{
 		EntryPoints: []string{"styles/quorumlab.css", "styles/site.css", "styles/home.css", "styles/lesson.css", "styles/markdown.css", "styles/interview.css", "styles/lists.css", "styles/map.css", "styles/glossary.css", "styles/evidence.css", "styles/labs.css", "styles/design.css", "styles/roles.css", "styles/room.css", "styles/results.css", "styles/assign.css", "styles/console.css",
-			"styles/desk.css", "styles/gradebook.css", "styles/student.css"},
+			"styles/desk.css", "styles/gradebook.css", "styles/student.css", "styles/manual.css"},
 		Loader: map[string]api.Loader{".woff2": api.LoaderFile, ".svg": api.LoaderFile},
 	})
 	if err != nil {

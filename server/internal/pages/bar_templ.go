@@ -165,7 +165,7 @@ func (f Frame) places() []place {
 	for _, s := range f.siteSections()[1:] {
 		all = append(all, s.place)
 	}
-	return append(all, place{"/about", f.Words.Site.About})
+	return append(all, place{"/docs", f.Words.Site.Manual}, place{"/about", f.Words.Site.About})
 }
 
 // current tells whether a page is this place or lies under it, as aria-current has it.
@@ -483,7 +483,7 @@ func siteMenu(f Frame) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		for _, p := range []place{{"/find", f.Words.Site.Find}, {"/room", f.headerWords().Join}, {"/about", f.Words.Site.About}} {
+		for _, p := range []place{{"/find", f.Words.Site.Find}, {"/room", f.headerWords().Join}, {"/docs", f.Words.Site.Manual}, {"/about", f.Words.Site.About}} {
 			templ_7745c5c3_Err = placeLink(p, f.current(p)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

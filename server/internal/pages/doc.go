@@ -61,6 +61,7 @@ type Files struct {
 	PracticeScript             string // practice.js: where a practice begins and ends
 	Own                        string // the protocols of the module own, with spaces between them; "" for none
 	Finder, Lists              string // find.js and lists.css: the finder, and what there is by topic
+	Manual                     string // manual.css: the pages under /docs
 	Map, MapScript             string // map.css and map.js: what stands on what
 	Begin                      string // begin.js: a run that is played at once
 	RoomStyles                 string // room.css: a room, and the way into it

@@ -64,6 +64,7 @@ func englishSite() SiteWords {
 		Room:        "Room",
 		OpenRoom:    "Open a room from here",
 		Footer:      "No account, no tracking. Your work stays in this browser until you share it or hand it in.",
+		Manual:      "Manual",
 		Licenses:    "Licenses",
 		Minutes:     Plural{"{n} min", "{n} min"},
 		And:         "and",

@@ -10,7 +10,7 @@ import (
 func englishFind() FindWords {
 	return FindWords{
 		Title:          "Search",
-		Description:    "Search the lessons, scenarios and glossary by term, symptom or system.",
+		Description:    "Search the lessons, scenarios, glossary and manual by term, symptom or system.",
 		About:          "Enter a term, describe a symptom, or name a system. Your query is sent to this site’s server and is not stored.",
 		Label:          "Search by term, symptom or system",
 		Button:         "Search",
@@ -24,6 +24,7 @@ func englishFind() FindWords {
 		Protocol:       "system",
 		Run:            "scenario",
 		Page:           "page",
+		Manual:         "manual",
 		Definition:     "definition",
 		Figure:         "figure",
 		Uncovered:      "Quorumlab doesn’t cover {topic}.",

@@ -20,7 +20,6 @@ func englishLabs() LabsWords {
 		Examples:       "Open an example",
 		Reference:      "Language reference",
 		ReferenceShort: "Reference",
-		ReferenceAbout: "The Python subset, functions and scenarios that the labs use.",
 
 		Task:          "Task",
 		Code:          "Your code",

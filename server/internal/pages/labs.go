@@ -6,7 +6,6 @@ import (
 	"strconv"
 
 	"quorumlab/protocols/script/lab"
-	"quorumlab/server/catalog"
 	"quorumlab/server/internal/content/labs"
 	"quorumlab/server/lesson"
 )
@@ -20,7 +19,7 @@ type LabsWords struct {
 	Points                   Plural
 
 	Free, FreeAbout, FreeAsked, FreeText, Examples string // the editor without a task
-	Reference, ReferenceShort, ReferenceAbout      string
+	Reference, ReferenceShort                      string
 
 	Task, Code, Specification, SpecAbout string
 	ReadFirst, Hint, HintCalled          string
@@ -75,18 +74,6 @@ func (m FreeLab) draft() string {
 
 // A LabExample is a program, with or without a scenario.
 type LabExample struct{ File, Text string }
-
-// LabReference is a page of the language reference.
-type LabReference struct {
-	Frame
-	Document LabDocument
-	Examples string // the path of a page with examples, linked in place of the labs; "" for none
-
-	Systems catalog.Protocol // the entry for the built-in systems, if the document is their Reference tab
-}
-
-// A LabDocument is rendered Markdown, without its heading.
-type LabDocument struct{ Heading, HTML string }
 
 // A LabLink leads from a lesson to a lab.
 type LabLink struct{ Path, Title, Summary string }

@@ -59,6 +59,7 @@ type SiteWords struct {
 	// Deprecated: The button is now [SandboxWords.Invite].
 	Room, OpenRoom   string
 	Footer           string
+	Manual           string
 	Licenses, Source string
 	Minutes          Plural
 	And              string // before the last of several
@@ -100,7 +101,7 @@ type FindWords struct {
 	Nothing, NothingInstead   string
 	Taken                     string         // {asked} {for}: a word was spelt in a way of its own
 	Lesson, Protocol, Run     string         // what an answer is
-	Page                      string         // likewise
+	Page, Manual              string         // likewise
 	Pages                     []catalog.Page // of the site, that can be asked for
 
 	// Each of these defaults to its text in [English] if empty.

@@ -87,7 +87,7 @@ func TestATeachersProgramsAndLabsAreServedAndRoomsCarryPrograms(t *testing.T) {
 		"/play/lesson/labs/echo":           `module="script"`,
 		"/embed/lesson/labs/echo":          `module="script"`,
 		"/scenarios/lesson/labs/echo.json": `"module":"script"`,
-		"/play/script":                     "/labs/reference",
+		"/play/script":                     "/docs/python",
 	} {
 		if r, page := get(t, site+path); r.StatusCode != http.StatusOK || !strings.Contains(string(page), want) {
 			t.Errorf("%s: %s, without %q", path, r.Status, want)

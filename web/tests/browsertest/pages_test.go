@@ -10,7 +10,7 @@ import (
 )
 
 // reading are the pages without a figure, one of each kind, the longest of its kind.
-var reading = []string{"/lessons", "/labs", "/labs/reference", "/map", "/syllabus", "/glossary", "/find?q=quorum", "/interview", "/interview/practice", "/find?q=why+did+my+write+vanish", "/play", "/roles", "/protocols/raft/scenarios", "/protocols/raft", "/evidence", "/evidence/swim", "/embed", "/about", "/teach", "/teach/class", "/setup", "/assignments", "/room", "/room/KHD472M"}
+var reading = []string{"/lessons", "/labs", "/docs", "/docs/systems", "/protocols/system", "/map", "/syllabus", "/glossary", "/find?q=quorum", "/interview", "/interview/practice", "/find?q=why+did+my+write+vanish", "/play", "/roles", "/protocols/raft/scenarios", "/protocols/raft", "/evidence", "/evidence/swim", "/embed", "/about", "/teach", "/teach/class", "/setup", "/assignments", "/room", "/room/KHD472M"}
 
 func TestAFigureInAFrameHasTheThemeOfItsAddress(t *testing.T) {
 	t.Parallel()

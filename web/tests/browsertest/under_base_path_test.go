@@ -79,7 +79,7 @@ func TestTheSiteWorksBehindAProxyUnderABasePath(t *testing.T) {
 	teacher.must("a class meets on its plan's page", `location.href.startsWith(`+text(site+"/play/")+`)`)
 
 	reader := openAt(t, site+"/healthz", desktop)
-	for _, path := range []string{"/", "/lessons", "/map", "/labs", "/labs/reference", rpcLab, "/glossary", "/roles", "/roles/twophase", "/evidence/swim", "/teach", "/setup", "/embed", "/find?q=leader", "/interview", "/interview/practice", "/protocols/raft", "/embed/raft/leader-crash"} {
+	for _, path := range []string{"/", "/lessons", "/map", "/labs", "/docs", "/docs/analysis", rpcLab, "/glossary", "/roles", "/roles/twophase", "/evidence/swim", "/teach", "/setup", "/embed", "/find?q=leader", "/interview", "/interview/practice", "/protocols/raft", "/embed/raft/leader-crash"} {
 		reader.do(chromedp.Navigate(site + path))
 		links := get[[]string](reader, `[...document.querySelectorAll('[href],[src],[action]')].flatMap(e => [e.href, e.src, e.action]).filter(u => typeof u === 'string' && u.startsWith(location.origin))`)
 		if len(links) == 0 {

@@ -112,6 +112,7 @@ func (x *Index) stems(said []string) map[string]bool {
 type Match struct {
 	Thing int     // the index in the slice passed to New
 	Score float64 // higher is better; not comparable between queries
+	Fit   Fit
 }
 
 // An Answer is the result of a query.
@@ -130,7 +131,7 @@ func (x *Index) Find(question string) Answer {
 	terms, whole := x.terms(question, &answer)
 	for i, t := range x.things {
 		if score := x.score(t, terms, whole); score > 0 {
-			answer.Matches = append(answer.Matches, Match{i, score})
+			answer.Matches = append(answer.Matches, Match{i, score, t.fit(terms)})
 		}
 	}
 	slices.SortStableFunc(answer.Matches, func(a, b Match) int { return cmp.Compare(b.Score, a.Score) })
@@ -150,6 +151,7 @@ func (x *Index) Find(question string) Answer {
 type term struct {
 	weight  float64            // its importance within the query
 	stems   map[string]float64 // the stems that match it, each with its factor
+	literal []string           // the stems that are not synonyms: its own or, if no document has that, those of its completions
 	unknown bool               // no document has the word or a substitute
 }
 
@@ -185,6 +187,10 @@ func (x *Index) term(w string, last bool, answer *Answer) term {
 			answer.Taken = append(answer.Taken, Taken{w, other})
 			w, left = other, typoFactor
 		}
+	}
+	t.literal = []string{stem(w)}
+	if x.idf[stem(w)] == 0 {
+		t.literal = slices.Collect(maps.Keys(t.stems))
 	}
 	for _, m := range synonyms {
 		if _, ok := m[w]; ok {

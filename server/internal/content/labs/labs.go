@@ -19,7 +19,6 @@ import (
 	"sync"
 
 	"quorumlab/lessons"
-	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/scenario/charset"
 	"quorumlab/protocols/script/lab"
 	"quorumlab/server/lesson"
@@ -170,7 +169,3 @@ func ReadText(files fs.FS, name string) (string, error) {
 	data, err := fs.ReadFile(files, name)
 	return charset.Decode(data), err
 }
-
-// Markdown returns a text as safe HTML, with highlighted code, tables, and heading IDs such as "s-limits". A level-1 heading on the
-// first line is left out, because the page has its own. Links must be absolute paths, URLs or fragments.
-func Markdown(source string) string { return lesson.Markdown(scenario.Text(source)) }

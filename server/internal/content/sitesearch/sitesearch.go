@@ -24,6 +24,7 @@ const (
 	Page
 	Planned  // a lesson that is not written yet; it is never listed
 	Question // an interview question; these have a separate index, so that they don't affect the ranking of other entries
+	Manual   // a page or section of the manual; these have a separate index too
 )
 
 // An Entry is one searchable thing.
@@ -40,7 +41,7 @@ type Entry struct {
 
 // A Corpus is what one site has to search, apart from the built-in glossary.
 type Corpus struct {
-	Entries     []Entry  // questions come last
+	Entries     []Entry  // questions come last but for the manual
 	Protocols   []string // their names
 	Illustrated []string // the anchors of the glossary terms whose figure the site has
 }
@@ -48,9 +49,9 @@ type Corpus struct {
 // An Index searches a corpus. It is safe for concurrent use.
 type Index struct {
 	Corpus
-	main, questions *finder.Index
-	firstQuestion   int            // index into Entries
-	at              map[string]int // index into Entries, by path
+	main, questions, manual    *finder.Index
+	firstQuestion, firstManual int            // indexes into Entries
+	at                         map[string]int // index into Entries, by path
 }
 
 // Results answer a query.
@@ -63,7 +64,7 @@ type Results struct {
 	Corrections []finder.Taken
 }
 
-// Limits on the number of results, not counting terms and interview questions.
+// Limits on the number of results, not counting terms, interview questions and the manual.
 const (
 	ResultsMax = 6
 	LessonsMax = 3
@@ -81,15 +82,18 @@ const questionsAfter = 3
 // New indexes a corpus.
 func New(c Corpus) *Index {
 	x := &Index{Corpus: c, at: map[string]int{}}
-	var main, questions []finder.Thing
+	var main, questions, manual []finder.Thing
 	for i, e := range c.Entries {
-		if e.Kind == Question {
+		switch e.Kind {
+		case Question:
 			questions = append(questions, e.Document)
-		} else {
+		case Manual:
+			manual = append(manual, e.Document)
+		default:
 			main, x.at[e.Path] = append(main, e.Document), i
 		}
 	}
-	x.firstQuestion = len(main)
+	x.firstQuestion, x.firstManual, x.manual = len(main), len(main)+len(questions), finder.New(manual)
 	// Text alone never matches. This document only keeps these words from being corrected as misspellings, and corrects their own.
 	x.main, x.questions = finder.New(append(main, finder.Thing{Text: vocabulary()})), finder.New(questions)
 	return x
@@ -124,6 +128,7 @@ func (x *Index) Search(query string) Results {
 		r.Found = r.Found[:min(len(r.Found), partialMax)]
 	}
 	x.addQuestions(&r, query)
+	x.addManual(&r, query, ranked)
 	return r
 }
 

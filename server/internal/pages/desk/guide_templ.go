@@ -139,7 +139,7 @@ func (g Guide) HTML() templ.Component {
 					return templ_7745c5c3_Err
 				}
 			}
-			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 6, "<p class=\"dim\">The manual, in Quorumlab’s source, has the details: <code>web/docs/users/teaching.md</code> and <code>web/docs/users/hosting.md</code>.</p></div>")
+			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 6, "<p class=\"dim\">The <a href=\"/docs\">manual</a> has the details of <a href=\"/docs/teaching\">teaching a class</a> and of <a href=\"/docs/hosting\">hosting the site</a>.</p></div>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

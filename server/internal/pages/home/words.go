@@ -85,7 +85,7 @@ const (
 		"It adds a nested module with a passing test, and leaves your go.mod alone."
 	testSave = "This shop retries a charge that times out. Save it as simtests/shop/shop_test.go, and run the tests again. " +
 		"They try 100 seeds, and find the double charge."
-	testMore = "The full guide is web/docs/users/simtest.md in the repository."
+	testMore = "Read the full guide"
 
 	systemsTitle = "Systems"
 	canvasLink   = "Design your own"

@@ -1,0 +1,89 @@
+package manual
+
+import (
+	"html"
+	"regexp"
+	"strconv"
+	"strings"
+	"unicode"
+
+	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/util"
+)
+
+// outline divides a document at its headings. It gives each heading its anchors, and shifts the levels so that the title's is 1.
+func (d document) outline(root ast.Node, titleLevel int) (sections []Section) {
+	seen := map[string]int{}
+	for n := root.FirstChild(); n != nil; n = n.NextSibling() {
+		text := d.plain(n)
+		if heading, ok := n.(*ast.Heading); ok {
+			id := anchor(text)
+			if seen[id]++; seen[id] > 1 {
+				id += "-" + strconv.Itoa(seen[id]-1)
+			}
+			heading.Level -= titleLevel - 1
+			heading.SetAttributeString("id", id)
+			if hasAlias(urlPath(d.name)) {
+				heading.InsertBefore(heading, heading.FirstChild(), markup(`<span id="`+aliasAnchor(text)+`"></span>`))
+			}
+			sections = append(sections, Section{ID: id, Level: heading.Level, Title: text})
+			continue
+		}
+		s := &sections[len(sections)-1]
+		s.Text += text + "\n"
+		if n.Kind() == ast.KindParagraph && s.Summary == "" {
+			s.Summary = firstSentence(text)
+		}
+	}
+	return sections
+}
+
+// anchor returns GitHub's anchor for a heading: lowercase, without punctuation, and with a hyphen for each space.
+func anchor(heading string) string {
+	return strings.Map(func(r rune) rune {
+		switch {
+		case r == ' ':
+			return '-'
+		case r == '-', r == '_', unicode.In(r, unicode.L, unicode.M, unicode.N):
+			return unicode.ToLower(r)
+		}
+		return -1
+	}, heading)
+}
+
+var sentenceEnd = regexp.MustCompile(`[.?!]\s`)
+
+func firstSentence(paragraph string) string {
+	if end := sentenceEnd.FindStringIndex(paragraph); end != nil {
+		return paragraph[:end[0]+1]
+	}
+	return strings.TrimSuffix(paragraph, ":")
+}
+
+// plain returns the text of a node on one line, without markup.
+func (d document) plain(n ast.Node) string {
+	var b strings.Builder
+	for _, n := range append([]ast.Node{n}, descendants(n)...) {
+		if n.Type() == ast.TypeBlock {
+			b.WriteByte(' ')
+		}
+		switch n := n.(type) {
+		case *ast.FencedCodeBlock, *ast.CodeBlock:
+			b.Write(n.Lines().Value(d.source))
+		case *ast.AutoLink:
+			b.Write(n.Label(d.source))
+		case *ast.String: // a curly quote, as an entity, or a literal
+			b.WriteString(html.UnescapeString(string(n.Value)))
+		case *ast.Text:
+			if n.IsRaw() { // code
+				b.Write(n.Value(d.source))
+			} else {
+				b.WriteString(html.UnescapeString(string(util.UnescapePunctuations(n.Value(d.source)))))
+			}
+			if n.SoftLineBreak() || n.HardLineBreak() {
+				b.WriteByte(' ')
+			}
+		}
+	}
+	return strings.Join(strings.Fields(b.String()), " ")
+}
