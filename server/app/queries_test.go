@@ -45,7 +45,7 @@ func TestAnExportsSearchMatchesTheServersWithATeachersLesson(t *testing.T) {
 	if got := search("zebra"); !strings.Contains(got, `<a href="/lessons/mine"><b>`+html.EscapeString(name)+"</b>") {
 		t.Errorf("expected the teacher's lesson, with its name as text, in %s", got)
 	}
-	for _, query := range []string{"zebra", "zebars", "what if the leader is cut off", "raft", "quorum vs 2PC", "bitcoin", "leader pizza", "<b>", "labs", strings.Repeat("é ", 99) + "raft"} {
+	for _, query := range []string{"zebra", "zebars", "what if the leader is cut off", "raft", "quorum vs 2PC", "bitcoin", "leader pizza", "<b>", "labs", "nginx", "backup", strings.Repeat("é ", 99) + "raft"} {
 		want := `<div id="answers" class="ql-answers">` + search(query) + "</div>"
 		if page := s.ask(t, "GET", "/find?q="+url.QueryEscape(query)).body; !strings.Contains(page, want) {
 			t.Errorf("%q: expected %s\nin %s", query, want, page)
