@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"io/fs"
 	"net/http"
+	pathpkg "path"
 	"slices"
 	"sync"
 
@@ -70,25 +71,29 @@ func (s *Server) manualPicture(w http.ResponseWriter, r *http.Request) {
 	s.answer(w, r, http.StatusOK, picture)
 }
 
-// manualNames has other names under which people search for a page of the manual.
-var manualNames = map[string][]string{
-	manual.Root:                {"manual", "documentation", "docs", "user guide"},
-	manual.Root + "/changelog": {"release notes", "what's new"},
-	manual.Root + "/python":    {"language reference"},
+// manualNames has the names under which people search for a page of the manual, other than its title and the end of its path.
+var manualNames = map[string]string{
+	manual.Root:                "manual, documentation, user guide",
+	manual.Root + "/changelog": "release notes",
+	manual.Root + "/python":    "language reference",
 }
 
 // manualSearchPages describes each page of the manual, and each of its sections, to the finder.
 func (s *Server) manualSearchPages() (found []catalog.Page) {
 	label := s.words.Find.Manual
 	for _, p := range manualPages() {
+		name := pathpkg.Base(p.Path)
 		found = append(found, catalog.Page{
-			Path: p.Path, Name: p.Top.Title, Says: p.Top.Summary, Text: p.Top.Text, Label: label,
-			Asked: append([]string{p.Top.Title}, manualNames[p.Path]...),
+			Path: p.Path, Name: p.Top.Title, OtherNames: name + " " + manualNames[p.Path], Asked: []string{p.Top.Title},
+			Label: label, Says: p.Top.Summary, Text: p.Top.Text,
 		})
+		if p.Path == manual.Root { // its sections only list the pages
+			continue
+		}
 		for _, section := range p.Sections {
 			found = append(found, catalog.Page{
-				Path: p.Path + "#" + section.ID, Name: section.Title, Says: section.Summary, Text: section.Text,
-				Label: label + " · " + p.Top.Title, Asked: []string{p.Top.Title + " " + section.Title},
+				Path: p.Path + "#" + section.ID, Name: section.Title, Asked: []string{p.Top.Title + " " + name + " " + section.Title},
+				Label: label + " · " + p.Top.Title, Says: section.Summary, Text: section.Text,
 			})
 		}
 	}

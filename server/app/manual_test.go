@@ -43,7 +43,7 @@ func TestEveryUsersPageIsServedListedAndExported(t *testing.T) {
 	s := start(t, nil)
 	has(t, s, "/about", `href="/docs"`)
 	for _, page := range manualPaths(t) {
-		has(t, s, page, "</h1>", "/assets/manual-", `<link rel="canonical" href="https://quorumlab.example`+page+`"`)
+		has(t, s, page, `<link rel="canonical" href="https://quorumlab.example`+page+`"`, "/assets/manual-", "</h1>")
 		has(t, s, "/docs", `href="`+page+`"`)
 		has(t, s, "/sitemap.xml", page+"</loc>")
 		if !slices.Contains(s.StaticPaths(), page) {

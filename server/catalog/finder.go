@@ -24,8 +24,11 @@ type Finder struct {
 type Page struct {
 	Path, Name, Says string
 	Asked            []string // questions that it answers
-	Label            string   // what a result calls it, if not "page"
-	Text             string   // the text of a page or section of the manual
+
+	// For a page or section of the manual:
+	Label      string // what a result calls it
+	OtherNames string
+	Text       string
 }
 
 // Found is one search result. One of Lesson, Protocol, Run, Page and Coming is set.

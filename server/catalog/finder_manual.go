@@ -15,7 +15,7 @@ func (f *Finder) WithManual(pages []Page) *Finder {
 		p := &pages[i]
 		all, repeated := distinctWords(p.Text)
 		// People look up flags and settings, so any word of the text is enough for a match. Repeated words break ties.
-		document := finder.Thing{Names: p.Name, Asked: p.Asked, Says: all, Text: repeated, Worth: pageWorth}
+		document := finder.Thing{Names: p.Name + " " + p.OtherNames, Asked: p.Asked, Says: all, Text: repeated, Worth: pageWorth}
 		f.add(sitesearch.Manual, Found{Path: p.Path, Page: p}, document)
 	}
 	return f

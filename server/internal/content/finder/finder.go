@@ -57,6 +57,7 @@ type Index struct {
 type document struct {
 	worth  float64
 	counts map[string]float64 // the sum of field weights, by stem
+	names  map[string]bool    // the stems of its names
 	asked  []map[string]bool  // the stems of each question that it answers
 }
 
@@ -78,7 +79,7 @@ func New(things []Thing) *Index {
 }
 
 func (x *Index) add(t Thing) {
-	n := document{worth: t.Worth, counts: map[string]float64{}}
+	n := document{worth: t.Worth, counts: map[string]float64{}, names: x.stems(words(t.Names))}
 	for _, q := range t.Asked {
 		n.asked = append(n.asked, x.stems(words(q)))
 	}

@@ -1,7 +1,5 @@
 package finder
 
-import "slices"
-
 // A Fit says how literally a document has a query's words: synonyms don't count. Unlike scores, the fits of matches from different
 // indexes can be compared.
 type Fit int
@@ -10,21 +8,31 @@ type Fit int
 const (
 	Loose     Fit = iota // a word is missing, or is only in the document's Text
 	Mentioned            // every word is in its names, questions or summary
-	Named                // every word is in its names or questions
+	Asked                // every word is in its names or questions
+	Named                // every word is in its names
 )
 
+// fit returns the fit of the query's word that fits worst.
 func (t document) fit(terms []term) Fit {
-	has := func(q term, weight float64) bool {
-		return slices.ContainsFunc(q.literal, func(stem string) bool { return t.counts[stem] >= weight })
-	}
-	fit := Named
+	worst := Named
 	for _, q := range terms {
-		if !has(q, inSays) {
-			return Loose
+		best := Loose
+		for _, stem := range q.literal {
+			best = max(best, t.fitOf(stem))
 		}
-		if !has(q, inAsked) {
-			fit = Mentioned
-		}
+		worst = min(worst, best)
 	}
-	return fit
+	return worst
+}
+
+func (t document) fitOf(stem string) Fit {
+	switch {
+	case t.names[stem]:
+		return Named
+	case t.counts[stem] >= inAsked: // more than inSays and inText together
+		return Asked
+	case t.counts[stem] >= inSays:
+		return Mentioned
+	}
+	return Loose
 }

@@ -73,4 +73,9 @@ func compounds(text string) []string {
 
 var parts = regexp.MustCompile(`[A-Z]?[a-z]+`)
 
-func stem(w string) string { return english.Stem(w, true) }
+func stem(w string) string {
+	if w == "embed" { // the stemmer takes it for a past tense, unlike "embeds" and "embedding"
+		return w
+	}
+	return english.Stem(w, true)
+}
