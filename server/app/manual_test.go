@@ -4,7 +4,6 @@ import (
 	"io/fs"
 	"net/http"
 	"net/url"
-	"path"
 	"regexp"
 	"slices"
 	"strings"
@@ -34,7 +33,7 @@ func manualPaths(t *testing.T) []string {
 	}
 	paths := []string{"/docs/changelog"}
 	for _, file := range files {
-		paths = append(paths, "/docs/"+strings.TrimSuffix(path.Base(file), ".md"))
+		paths = append(paths, "/docs/"+strings.TrimSuffix(strings.TrimPrefix(file, "users/"), ".md"))
 	}
 	return paths
 }

@@ -19,7 +19,7 @@ func TestAnExportsSearchMatchesTheServersWithATeachersLesson(t *testing.T) {
 	const name = `Zebras <img src="/x"> & "friends"`
 	files := fstest.MapFS{}
 	for _, file := range []string{"lesson.md", "crash.txt", "cut.txt"} {
-		text := strings.Replace(string(readFile(t, "shelf/first/"+file)), "name: Surviving a crash", "name: "+name, 1)
+		text := strings.Replace(string(readFile(t, "../internal/content/shelf/first/"+file)), "name: Surviving a crash", "name: "+name, 1)
 		files["mine/"+file] = &fstest.MapFile{Data: []byte(text)}
 	}
 	course, err := lesson.Load(lessons.Files)

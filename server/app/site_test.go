@@ -53,7 +53,7 @@ var sitePaths = map[string]int{
 	"/labs/reference":                   http.StatusOK,
 	"/docs":                             http.StatusOK,
 	"/docs/":                            http.StatusMovedPermanently,
-	"/docs/hosting":                     http.StatusOK,
+	"/docs/teaching":                    http.StatusOK,
 	"/docs/no-such":                     http.StatusNotFound,
 	"/docs/pictures/no-such.png":        http.StatusNotFound,
 	"/find":                             http.StatusOK,

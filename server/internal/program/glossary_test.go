@@ -144,9 +144,9 @@ func TestAQueryForATermGetsItsDefinitionThenItsFigureAndLesson(t *testing.T) {
 // uncoveredQueries has queries, each with the topic that is reported as not covered, and all links of its results.
 const uncoveredQueries = `
 	byzantine fault tolerance    Byzantine fault tolerance    /glossary#byzantine-fault /lessons/impossibility /lessons/elections /lessons/paxos
-	how does bitcoin work        blockchains                  /lessons /play /glossary
+	how does bitcoin work        blockchains                  /lessons /play /glossary /docs
 	Spanner                      Spanner or TrueTime          /lessons/cross-shard /lessons/time-and-order /lessons/two-phase-commit
-	kubernetes scheduling        Kubernetes scheduling        /lessons /play /glossary
+	kubernetes scheduling        Kubernetes scheduling        /lessons /play /glossary /docs
 	kubernetes liveness probe    Kubernetes or containers     /glossary#health-check /play/envoy/one-host-dies /lessons/health-checks /play/etcd /lessons/service-discovery
 	flink watermarks             stream processing            /lessons/partitioned-log /play/snapshot /lessons/mapreduce
 	monotonic clock              “monotonic clock”            /glossary#monotonic-clock /lessons/time-and-order /lessons/reads-and-leases
