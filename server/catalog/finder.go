@@ -27,8 +27,8 @@ type Page struct {
 
 	// For a page or section of the manual:
 	Label      string // what a result calls it
-	OtherNames string
-	Text       string
+	OtherNames string // count as its name in a search, but are not shown
+	Text       string // searched, but not shown
 }
 
 // Found is one search result. One of Lesson, Protocol, Run, Page and Coming is set.

@@ -40,7 +40,7 @@ type Section struct {
 	ID      string // GitHub's anchor for the heading
 	Level   int    // 1 for the title
 	Title   string
-	Summary string // the first sentence of its first paragraph; "" if it has none
+	Summary string // the first sentence of its first paragraph or list; "" if it has none
 	Text    string // including tables and code
 }
 

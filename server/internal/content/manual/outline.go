@@ -31,7 +31,7 @@ func (d document) outline(root ast.Node, titleLevel int) (sections []Section) {
 		}
 		s := &sections[len(sections)-1]
 		s.Text += text + "\n"
-		if n.Kind() == ast.KindParagraph && s.Summary == "" {
+		if s.Summary == "" && (n.Kind() == ast.KindParagraph || n.Kind() == ast.KindList) {
 			s.Summary = firstSentence(text)
 		}
 	}
