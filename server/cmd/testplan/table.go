@@ -191,6 +191,7 @@ func suites() []suite {
 
 		{name: "site", pkg: "server/internal/program", tests: []string{
 			"TestEachQueryGetsTheExpectedFirstResult",
+			"TestTheSearchFindsTheManualsPagesAndSections",
 			"TestATeacherCreatesChecksAndServesALesson",
 			"TestCrawlersFindEveryPageUnderABasePathAndNoRoom",
 			"TestEachLessonHasAPlanWhoseRunsIncludeTheirPolls",
