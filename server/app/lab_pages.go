@@ -4,7 +4,6 @@ import (
 	"net/http"
 	"slices"
 
-	"quorumlab/protocols/scenario"
 	"quorumlab/server/catalog"
 	"quorumlab/server/internal/content/labs"
 	"quorumlab/server/internal/pages"
@@ -74,22 +73,6 @@ func (s *Server) freeLab(w http.ResponseWriter, r *http.Request) {
 	s.page(w, r, http.StatusOK, page.Page())
 }
 
-// labReference serves one of labDocs.
-func (s *Server) labReference(w http.ResponseWriter, r *http.Request) {
-	doc := renderedLabDocs()[r.URL.Path]
-	about, page := s.words.Labs.ReferenceAbout, pages.LabReference{Document: doc}
-	if systems, ok := s.now().Catalog.Protocol(scenario.System); ok && r.URL.Path == systemReference {
-		if !systems.IsSystem() { // a user's protocol has that name, and so this address
-			r.SetPathValue("protocol", systems.Name)
-			s.reference(w, r)
-			return
-		}
-		about, page.Examples, page.Systems = systems.About, "/play/"+systems.Name, systems
-	}
-	page.Frame = s.withStyles(s.reader(r, doc.Heading, about), "labs")
-	s.page(w, r, http.StatusOK, page.Page())
-}
-
 // labFrame is the frame of a page with the editor.
 func (s *Server) labFrame(r *http.Request, title, description string) pages.Frame {
 	f := s.withStyles(s.figured(s.frame(r, title, description)), "labs")
@@ -117,7 +100,6 @@ func (s *Server) labSearchPages() []catalog.Page {
 	found := []catalog.Page{
 		{Path: "/labs", Name: words.Title, Says: words.Description, Asked: []string{words.Asked}},
 		{Path: "/labs/new", Name: words.Free, Says: words.FreeAbout, Asked: []string{words.FreeAsked}},
-		{Path: "/labs/reference", Name: words.Reference, Says: words.ReferenceAbout},
 	}
 	for _, l := range s.labs() {
 		found = append(found, catalog.Page{Path: pages.LabPath(l.ID), Name: pages.Put(words.Named, "title", l.Title), Says: l.Summary})

@@ -24,6 +24,11 @@ type Finder struct {
 type Page struct {
 	Path, Name, Says string
 	Asked            []string // questions that it answers
+
+	// For a page or section of the manual:
+	Label      string // what a result calls it
+	OtherNames string // count as its name in a search, but are not shown
+	Text       string // searched, but not shown
 }
 
 // Found is one search result. One of Lesson, Protocol, Run, Page and Coming is set.

@@ -63,6 +63,7 @@ func englishSite() SiteWords {
 		Link:        "Link to this moment",
 		Keys:        "Legend and shortcuts",
 		Footer:      "No account, no tracking. Your work stays in this browser until you share it or hand it in.",
+		Manual:      "Manual",
 		Licenses:    "Licenses",
 		Minutes:     Plural{"{n} min", "{n} min"},
 		And:         "and",

@@ -57,6 +57,7 @@ type SiteWords struct {
 	FirstFrame                            string // what a figure shows at first, in words: the list of that, for the ear
 	Scenario, Link, Keys                  string // what the player's bar opens
 	Footer                                string
+	Manual                                string
 	Licenses, Source                      string
 	Minutes                               Plural
 	And                                   string // before the last of several
@@ -78,7 +79,7 @@ type FindWords struct {
 	Nothing, NothingInstead   string
 	Taken                     string         // {asked} {for}: a word was spelt in a way of its own
 	Lesson, Protocol, Run     string         // what an answer is
-	Page                      string         // likewise
+	Page, Manual              string         // likewise
 	Pages                     []catalog.Page // of the site, that can be asked for
 
 	Definition, Figure string // kinds of result

@@ -57,6 +57,7 @@ type Index struct {
 type document struct {
 	worth  float64
 	counts map[string]float64 // the sum of field weights, by stem
+	names  map[string]bool    // the stems of its names
 	asked  []map[string]bool  // the stems of each question that it answers
 }
 
@@ -78,7 +79,7 @@ func New(things []Thing) *Index {
 }
 
 func (x *Index) add(t Thing) {
-	n := document{worth: t.Worth, counts: map[string]float64{}}
+	n := document{worth: t.Worth, counts: map[string]float64{}, names: x.stems(words(t.Names))}
 	for _, q := range t.Asked {
 		n.asked = append(n.asked, x.stems(words(q)))
 	}
@@ -112,6 +113,7 @@ func (x *Index) stems(said []string) map[string]bool {
 type Match struct {
 	Thing int     // the index in the slice passed to New
 	Score float64 // higher is better; not comparable between queries
+	Fit   Fit
 }
 
 // An Answer is the result of a query.
@@ -130,7 +132,7 @@ func (x *Index) Find(question string) Answer {
 	terms, whole := x.terms(question, &answer)
 	for i, t := range x.things {
 		if score := x.score(t, terms, whole); score > 0 {
-			answer.Matches = append(answer.Matches, Match{i, score})
+			answer.Matches = append(answer.Matches, Match{i, score, t.fit(terms)})
 		}
 	}
 	slices.SortStableFunc(answer.Matches, func(a, b Match) int { return cmp.Compare(b.Score, a.Score) })
@@ -150,6 +152,7 @@ func (x *Index) Find(question string) Answer {
 type term struct {
 	weight  float64            // its importance within the query
 	stems   map[string]float64 // the stems that match it, each with its factor
+	literal []string           // the stems that are not synonyms: its own or, if no document has that, those of its completions
 	unknown bool               // no document has the word or a substitute
 }
 
@@ -185,6 +188,10 @@ func (x *Index) term(w string, last bool, answer *Answer) term {
 			answer.Taken = append(answer.Taken, Taken{w, other})
 			w, left = other, typoFactor
 		}
+	}
+	t.literal = []string{stem(w)}
+	if x.idf[stem(w)] == 0 {
+		t.literal = slices.Collect(maps.Keys(t.stems))
 	}
 	for _, m := range synonyms {
 		if _, ok := m[w]; ok {
