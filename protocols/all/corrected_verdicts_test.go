@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// A verdict, a grade or a picture is not hashed, so no replay notices when one is corrected. Such corrections are listed
+// A verdict, a grade or a picture is no event, so no replay notices when one is corrected. Such corrections are listed
 // by hand in this folder, in COMMIT.txt for the last release that had the wrong result. A blank line separates entries,
 // and a line that starts with a tab continues the one above it:
 //

@@ -1,91 +1,135 @@
 package all
 
 import (
-	"errors"
 	"flag"
-	"io/fs"
 	"maps"
 	"os"
-	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 )
 
-var correct = flag.String("correct", "", "record the released runs that differ in testdata/corrections, with this reason")
+var correct = flag.String("correct", "", "record the released runs that differ in "+correctedRuns+", with this reason")
 
-// A correction is a released scenario that runs differently today because the released result was wrong. Any other change to a released
-// run breaks compatibility: add a parameter whose default is the old behavior instead.
+// correctedRuns lists the released scenarios that run differently today because the released result was wrong. Each paragraph is one
+// correction, oldest first:
 //
-// testdata/corrections/PROTOCOL.txt has a line "COMMIT/NAME HASH REASON" for each, with today's hash. Indented lines below it are the
-// expectations that relied on the wrong result and fail now. To record a fix:
+//	# the consumer kept fetching from a dead leader
+//	bef7987/kafka/rebalance 412:9c01d2e7
+//		expect duplicates = 1: 0
+//
+// A scenario has its fingerprint under the last correction that changed it. The indented lines below it are the expectations that
+// relied on the wrong result and fail now. To record a fix:
 //
 //	go test ./protocols/all -run 'Released/^kafka$' -correct 'the consumer kept fetching from a dead leader'
 //
-// Corrections that change no hash are in [correctedVerdicts].
+// Corrections that change no event and no expectation are in [correctedVerdicts].
+const correctedRuns = "testdata/corrections/runs.txt"
+
 type correction struct {
-	hash, why string
-	unmet     []string
+	why  string
+	runs map[string]behavior // by "COMMIT/NAME"; zero if a later correction changed the run again
 }
 
-func correctionsFile(protocol string) string {
-	return filepath.Join("testdata", "corrections", protocol+".txt")
+// A correctionList is the content of [correctedRuns]. Parallel tests may call latest and record.
+type correctionList struct {
+	mu  sync.Mutex
+	all []correction
 }
 
-// readCorrections returns a protocol's corrections by "COMMIT/NAME".
-func readCorrections(t *testing.T, protocol string) map[string]*correction {
+func readCorrections(t *testing.T) *correctionList {
 	t.Helper()
-	text, err := os.ReadFile(correctionsFile(protocol))
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+	text, err := os.ReadFile(correctedRuns)
+	if err != nil {
 		t.Fatal(err)
 	}
-	all := map[string]*correction{}
-	var last *correction
-	for line := range strings.Lines(string(text)) {
-		line = strings.TrimSuffix(line, "\n")
-		if unmet, ok := strings.CutPrefix(line, "\t"); ok && last != nil {
-			last.unmet = append(last.unmet, unmet)
-			continue
+	list := &correctionList{}
+	for paragraph := range strings.SplitSeq(strings.TrimSpace(string(text)), "\n\n") {
+		lines := strings.Split(paragraph, "\n")
+		why, ok := strings.CutPrefix(lines[0], "# ")
+		if !ok || why == "" || len(lines) == 1 {
+			t.Fatalf("%s: expected \"# REASON\" and its scenarios, not\n%s", correctedRuns, paragraph)
 		}
-		fields := strings.SplitN(line, " ", 3)
-		if len(fields) < 3 || fields[2] == "" {
-			t.Fatalf("%s: expected a scenario, a hash and a reason, not %q", correctionsFile(protocol), line)
+		c := correction{why, map[string]behavior{}}
+		var key string
+		var b behavior
+		for _, line := range lines[1:] {
+			if unmet, ok := strings.CutPrefix(line, "\t"); ok {
+				b.unmet = append(b.unmet, unmet)
+			} else {
+				key, b.fingerprint, _ = strings.Cut(line, " ")
+				b.unmet = nil
+			}
+			c.runs[key] = b
 		}
-		last = &correction{hash: fields[1], why: fields[2]}
-		all[fields[0]] = last
+		list.all = append(list.all, c)
 	}
-	return all
+	return list
 }
 
-func writeCorrections(t *testing.T, protocol string, all map[string]*correction) {
+func (l *correctionList) write(t *testing.T) {
 	t.Helper()
-	var text strings.Builder
-	for _, key := range slices.Sorted(maps.Keys(all)) {
-		text.WriteString(key + " " + all[key].hash + " " + all[key].why + "\n")
-		for _, unmet := range all[key].unmet {
-			text.WriteString("\t" + unmet + "\n")
+	var paragraphs []string
+	for _, c := range l.all {
+		lines := []string{"# " + c.why}
+		for _, key := range slices.Sorted(maps.Keys(c.runs)) {
+			lines = append(lines, strings.TrimSpace(key+" "+c.runs[key].fingerprint))
+			for _, unmet := range c.runs[key].unmet {
+				lines = append(lines, "\t"+unmet)
+			}
+		}
+		if len(c.runs) > 0 {
+			paragraphs = append(paragraphs, strings.Join(lines, "\n")+"\n")
 		}
 	}
-	err := os.Remove(correctionsFile(protocol))
-	if len(all) > 0 {
-		err = os.WriteFile(correctionsFile(protocol), []byte(text.String()), 0o644)
-	}
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err := os.WriteFile(correctedRuns, []byte(strings.Join(paragraphs, "\n")), 0o644); err != nil {
 		t.Fatal(err)
 	}
 }
 
-// record updates one scenario's entry with its current result.
-func record(all map[string]*correction, key, released, now string, unmet []string) {
-	switch c := all[key]; {
-	case now == released && len(unmet) == 0:
-		delete(all, key)
-	case c == nil:
-		all[key] = &correction{now, *correct, unmet}
-	case c.hash != now || !slices.Equal(c.unmet, unmet):
-		if !strings.Contains(c.why, *correct) {
-			c.why += "; " + *correct
+// keys returns the set of corrected scenarios.
+func (l *correctionList) keys() map[string]bool {
+	keys := map[string]bool{}
+	for _, c := range l.all {
+		for key := range c.runs {
+			keys[key] = true
 		}
-		c.hash, c.unmet = now, unmet
 	}
+	return keys
+}
+
+// latest returns a scenario's behavior since its last correction, and that one's reason, which is "" if it has none.
+func (l *correctionList) latest(key string) (b behavior, why string) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for _, c := range slices.Backward(l.all) {
+		if b, ok := c.runs[key]; ok {
+			return b, c.why
+		}
+	}
+	return behavior{}, ""
+}
+
+// record lists a scenario under a reason if its behavior has changed, and under none if it is the released one.
+func (l *correctionList) record(key, why string, released, now behavior) {
+	if listed, _ := l.latest(key); now.equal(listed) && !now.equal(released) {
+		return
+	}
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	for _, c := range l.all {
+		if now.equal(released) {
+			delete(c.runs, key)
+		} else if _, ok := c.runs[key]; ok {
+			c.runs[key] = behavior{}
+		}
+	}
+	if now.equal(released) {
+		return
+	}
+	if l.all[len(l.all)-1].why != why {
+		l.all = append(l.all, correction{why, map[string]behavior{}})
+	}
+	l.all[len(l.all)-1].runs[key] = now
 }
