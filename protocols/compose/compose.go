@@ -147,16 +147,10 @@ func declareTypes(c *engine.Protocol, p *plan.Plan) {
 		}
 	}
 	add(new([]any), c.Commands()...)
-	c.Later = machine.Later()
 	add(&c.Messages, machine.ServiceRequest{}, machine.ServiceResponse{}, machine.Proxied{}, engine.Closed{}, machine.Survey{}, machine.Backlog{})
 	add(&c.Messages, machine.Flush{}, machine.Flushed{})
 	add(&c.Timers, machine.Timers()...)
 	add(&c.Results, Confirmed{}, Failed{}, Refused{}, Audited{})
-	for _, k := range parts.All() { // not in the order of the text, or one engine's new types would renumber another's
-		if slices.ContainsFunc(p.Parts, func(part *plan.Part) bool { return part.Protocol.Name == k.Protocol.Name }) {
-			c.Later = append(c.Later, k.Protocol.Later[k.LaterInPlace:]...)
-		}
-	}
 	for _, part := range p.Parts {
 		e := part.Protocol
 		add(&c.Messages, e.Messages...)

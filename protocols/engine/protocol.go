@@ -26,10 +26,6 @@ type Protocol struct {
 	Params                           any // a struct whose values are the defaults; see Field for the tags
 	Messages, Timers, Results, Facts []any
 
-	// Later are those of all these, commands included, that have come since the protocol was released, oldest first. Types are numbered,
-	// and the numbers are a part of each run: these have the last ones, so that a released run stays what it was.
-	Later []any
-
 	Invariants []Invariant // safety, over the state of all nodes, after each step
 	Monitors   []Monitor   // safety, over what nodes observe
 	Goals      []Goal      // what a line can wait for or expect
@@ -409,12 +405,9 @@ func (p *Protocol) Table() (*canon.Table, error) {
 			if _, record := v.(Record); record && slices.ContainsFunc(all, func(a any) bool { return sameGoType(a, v) }) {
 				continue // all kinds of records share a type
 			}
-			if !declared(p.Later, v) {
-				all = append(all, v)
-			}
+			all = append(all, v)
 		}
 	}
-	all = append(all, p.Later...)
 	t, err := canon.NewTable(all...)
 	if err != nil {
 		return nil, say.Errorf("protocol %s: %w", p.Name, err)

@@ -51,7 +51,6 @@ func TestWhatIsWrongWithADeclarationIsSaidWithItsPlace(t *testing.T) {
 		{func(p *Protocol) { p.Params = struct{ Server int }{3} }, "server is both a role and a parameter; rename one"},
 		{func(p *Protocol) { p.Messages = append(p.Messages, tick{}) }, "engine.tick is declared twice"},
 		{func(p *Protocol) { p.Facts = append(p.Facts, false) }, "bool is declared twice"},
-		{func(p *Protocol) { p.Later = []any{0.5} }, "float64 is in Later but is not declared"},
 		{func(p *Protocol) { p.Explore.Due = []any{0.5} }, "explore: Due lists float64, which is not one of the protocol's timers"},
 		{func(p *Protocol) { p.Messages = append(p.Messages, nil) }, "nil"},
 		{func(p *Protocol) { p.Timers = append(p.Timers, nil) }, "nil"},
@@ -311,13 +310,3 @@ func TestAViolationSaysItsValues(t *testing.T) {
 	}
 }
 
-func TestTypesThatCameLaterHaveTheLastNumbers(t *testing.T) {
-	p := Protocol{Messages: []any{true, "new"}, Timers: []any{1}, Later: []any{"new"}}
-	table, err := p.Table()
-	if err != nil {
-		t.Fatal(err)
-	}
-	if one, last := table.Index(1), table.Index("new"); one != 1 || last != 2 {
-		t.Errorf("expected 1 and 2, got %d and %d", one, last)
-	}
-}

@@ -140,11 +140,6 @@ func (p *Protocol) validateTypes(fail func(string, ...any)) {
 			all = append(all, v)
 		}
 	}
-	for _, v := range p.Later {
-		if !declared(all, v) {
-			fail("%T is in Later but is not declared", v)
-		}
-	}
 	for _, t := range p.Timers {
 		if t != nil && !reflect.TypeOf(t).Comparable() {
 			fail("timer %T is not comparable", t)

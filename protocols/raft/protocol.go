@@ -40,7 +40,6 @@ var Protocol = engine.Protocol{
 	Timers:   slices.Concat(timers(), []any{retry{}}, leases()),
 	Results:  []any{Done{}, Value{}, Swapped{}, Refused{}},
 	Facts:    facts(),
-	Later:    leases(),
 
 	Invariants: invariants(),
 	Monitors:   monitors(),

@@ -205,9 +205,7 @@ func (w *World) cancelTimer(slot int32, name timerName, sum uint64) {
 		})
 	} else {
 		w.queue.kill(t.idx)
-		if w.protocol.System != nil { // elsewhere it would move the memory limit of released runs: see queue.peak
-			w.queue.sweep()
-		}
+		w.queue.sweep()
 	}
 	n.timers.remove(i)
 }

@@ -278,7 +278,7 @@ func TestCopiesShareAnAppendOnlySliceAndAppendApart(t *testing.T) {
 	if got, want := table.AppendAny(nil, v), table.AppendAny(nil, untagged); string(got) != string(want) {
 		t.Errorf("the encoding is %x with the tag and %x without", got, want)
 	}
-	// The memory limit of released runs depends on footprints.
+	// A run's memory limit depends on footprints.
 	with, without := mustCodec[tagged](t, table), mustCodec[plain](t, table)
 	if got, want := with.Footprint(PointerOf(v)), without.Footprint(PointerOf(untagged)); got != want {
 		t.Errorf("the footprint is %d with the tag and %d without", got, want)

@@ -14,7 +14,7 @@ type alert struct {
 	rules    []rule
 	mirror   int // index of the mirror in use
 	attempts int // mirrors tried in this step
-	rounds   rounds
+	round int // counts steps; unique across restarts
 }
 
 type rule struct {
@@ -32,7 +32,7 @@ const (
 func (a *alert) Step(in engine.Input, out *engine.Out) {
 	switch e := in.Event.(type) {
 	case engine.Start:
-		a.rounds = rounds{Round: lives.Begin(e, out), Restarted: e.Restart, Unanswered: map[engine.NodeID]uint32{}, Numbered: map[engine.NodeID]bool{}}
+		a.round = lives.Begin(e, out)
 		for _, expr := range engine.Records[Expr](e.Disk, diskRules) {
 			a.rules = append(a.rules, rule{Expr: expr})
 		}
@@ -51,7 +51,7 @@ func (a *alert) Step(in engine.Input, out *engine.Out) {
 			a.rules[i].Open = true
 		}
 		a.attempts = 0
-		a.rounds.next()
+		a.round++
 		a.evaluateRules(out)
 	case late:
 		a.mirror = (a.mirror + 1) % len(a.Of('a'))
@@ -59,12 +59,8 @@ func (a *alert) Step(in engine.Input, out *engine.Out) {
 			a.evaluateRules(out)
 		}
 	case Signal:
-		if a.rounds.answered(in.From, e) {
+		if e.Round == a.round {
 			a.handleSignal(e, in.Now, out)
-		}
-	case numberedSignal:
-		if e.Round == a.rounds.Round {
-			a.handleSignal(e.Signal, in.Now, out)
 		}
 	}
 }
@@ -76,7 +72,7 @@ func (a *alert) evaluateRules(out *engine.Out) {
 		if r.Open {
 			open = true
 			to := a.Of('a')[a.mirror]
-			out.Send(to, a.rounds.request(to, Evaluate{i, r.Expr}))
+			out.Send(to, Evaluate{i, r.Expr, a.round})
 		}
 	}
 	if open {

@@ -130,11 +130,7 @@ func blindMirror(a *engine.Answer) string {
 // lastEvaluation returns the last time that a mirror evaluated a rule, up to an event.
 func lastEvaluation(a *engine.Answer, until engine.Moment) engine.Moment {
 	until.Event++
-	plain, numbered := a.Past.Sent(Signal{}).Before(until).Last(nil), a.Past.Sent(numberedSignal{}).Before(until).Last(nil)
-	if plain.Event > numbered.Event {
-		return plain
-	}
-	return numbered
+	return a.Past.Sent(Signal{}).Before(until).Last(nil)
 }
 
 // explainDelay follows an outage through the pipeline: the next report, the end of its step, and the evaluation that fires.

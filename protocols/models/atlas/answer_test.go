@@ -62,10 +62,14 @@ func TestRandomIncidents(t *testing.T) {
 	stagetest.PlayRandom(t, &Protocol, 4, func(r *stagetest.Run) {
 		on := map[int]bool{}
 		for _, m := range r.Past.Handled(Signal{}) {
-			on[m.Value.(Signal).Rule] = m.Value.(Signal).On
+			signal := m.Value.(Signal)
+			asked := r.Past.Sent(Evaluate{}).Before(m).Last(nil)
+			if signal.Round == asked.Value.(Evaluate).Round {
+				on[signal.Rule] = signal.On
+			}
 		}
 		crashed := r.Past.Actions().Last(func(m engine.Moment) bool { return m.Node.Letter() == 'e' && m.Name == "crash" })
-		if !crashed.Happened() && len(r.Past.Handled(numberedSignal{})) == 0 {
+		if !crashed.Happened() {
 			r.Expect("Alerts firing", stagetest.Count(slices.Collect(maps.Values(on)), func(on bool) bool { return on }))
 		}
 		r.CheckOwnCard()

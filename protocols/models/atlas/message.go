@@ -38,15 +38,18 @@ type Metric struct {
 	Value Number
 }
 
-// The alert service sends Evaluate for each rule, and a mirror responds with Signal.
+// The alert service sends Evaluate for each rule, and a mirror responds with Signal. A mirror may respond in a later step, so
+// both carry the number of the step that asked.
 type (
 	Evaluate struct {
 		Rule int
 		Expr Expr
+		Round int `id:"true"`
 	}
 	Signal struct {
 		Rule int
 		On   bool
+		Round int `id:"true"`
 	}
 )
 

@@ -39,9 +39,6 @@ func (m *mirror) Step(in engine.Input, out *engine.Out) {
 	case Evaluate:
 		out.Send(in.From, m.signal(e))
 		out.Stays()
-	case numberedEvaluate:
-		out.Send(in.From, numberedSignal{m.signal(e.Evaluate), e.Round})
-		out.Stays()
 	case Graph:
 		m.graph = e.Expr
 		lines, _ := evaluate(e.Expr, &m.store)
@@ -55,7 +52,7 @@ func (m *mirror) Step(in engine.Input, out *engine.Out) {
 
 func (m *mirror) signal(e Evaluate) Signal {
 	lines, _ := evaluate(e.Expr, &m.store)
-	return Signal{e.Rule, anyNonzero(lines)}
+	return Signal{e.Rule, anyNonzero(lines), e.Round}
 }
 
 // untilNext returns the time until the next step begins. On a skewed clock a timer can fire microseconds early. That counts as on time,

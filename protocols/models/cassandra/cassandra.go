@@ -28,7 +28,6 @@ var Protocol = engine.Protocol{
 	Timers:   []any{timeout{}, dispatch{}, gossip{}, stream{}, session{}, retry{}},
 	Results:  results(),
 	Facts:    facts(),
-	Later:    []any{purged{}},
 	Monitors: monitors(),
 	Audit:    dataAudit(),
 	Model:    model(),

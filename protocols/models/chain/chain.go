@@ -29,7 +29,6 @@ var Protocol = engine.Protocol{
 	Params: Params{Check: engine.Second},
 	Messages: []any{UpdateMsg{}, Ack{}, QueryMsg{}, Reply{}, Copied{}, Ping{}, Pong{}, Head{}, Tail{}, Predecessor{}, Received{}, Successor{},
 		Join{}, Locate{}},
-	Later:      []any{Locate{}},
 	Timers:     []any{alive{}},
 	Results:    []any{Done{}, Value{}},
 	Assumes:    engine.Assumptions{FIFO: true, Reliable: true, Crashes: engine.Stop, Synchronous: true},

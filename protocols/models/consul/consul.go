@@ -33,7 +33,6 @@ var Protocol = engine.Protocol{
 		keepAlive{}, lost{}, rpc{}, watchAgain{}, reconnect{}, preVote{}}, fleet.Timers(), swim.Parts().Timers, raftsmall.Parts().Timers),
 	Results:    slices.Concat([]any{Told{}, Locked{}}, fleet.Results(), swim.Parts().Results, raftsmall.Parts().Results),
 	Facts:      slices.Concat([]any{Checked{}, Says{}, staleRead{}}, swim.Parts().Facts, raftsmall.Parts().Facts),
-	Later:      []any{requestPreVote{}, preVoteReply{}, preVote{}, staleRead{}},
 	Assumes:    engine.Assumptions{FIFO: true, Connections: true},
 	Invariants: invariants(),
 	Monitors:   slices.Concat(monitors(), swim.Parts().Monitors, raftsmall.Parts().Monitors),

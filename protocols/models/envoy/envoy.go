@@ -38,7 +38,6 @@ var Protocol = engine.Protocol{
 	Messages: []any{Request{}, Response{}, HealthCheck{}, Health{}, Query{}, Rows{}, engine.Closed{}, Register{}},
 	Timers: []any{routeTimeout{}, check{}, checkTimeout{}, sweep{}, ejectionOver{}, news{}, found{}, fails{}, patience{},
 		station.Served{}, refresh{}, perTryTimeout{}, retry{}},
-	Later:      []any{engine.Closed{}, Register{}, refresh{}, perTryTimeout{}, retry{}},
 	Assumes:    engine.Assumptions{Connections: true},
 	Results:    []any{Page{}, Failed{}, Told{}},
 	Invariants: invariants(),

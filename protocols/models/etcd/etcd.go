@@ -33,7 +33,6 @@ var Protocol = engine.Protocol{
 		LeaseRevokeResponse{}, LeaseKeepAliveResponse{}, RangeResponse{}, WatchCreated{}, WatchResponse{}, Compacted{}, NoLeader{}, Pong{}, LeaseRenew{}, LeaseRenewed{},
 		engine.Closed{}}, fleet.Messages(), raft.Parts().Messages, lockMessages()),
 	Timers: slices.Concat([]any{readAgain{}, noLeader{}, expire{}, ping{}, lost{}, reconnect{}, timeout{}, keepAlive{}, deadline{}}, fleet.Timers(), raft.Parts().Timers, lockTimers()),
-	Later:  slices.Concat(raft.Parts().Later, lockMessages(), lockTimers(), clientv3.Commands(), clientv3.Results()),
 
 	Results:    slices.Concat([]any{Done{}, Refused{}}, fleet.Results(), clientv3.Results()),
 	Facts:      append([]any{Changed{}, Knows{}}, raft.Parts().Facts...),

@@ -30,7 +30,6 @@ var Protocol = engine.Protocol{
 	Messages:   []any{Request{}, Response{}, engine.Closed{}},
 	Timers:     []any{timeout{}, snapshot{}, sleep{}, patience{}, station.Served{}},
 	Results:    []any{Answered{}, FellBack{}, Threw{}, GaveUp{}, Told{}},
-	Later:      []any{engine.Closed{}},
 	Assumes:    engine.Assumptions{Connections: true},
 	Invariants: invariants(),
 	Goals:      goals(),

@@ -37,7 +37,6 @@ var Protocol = engine.Protocol{
 		WantShutDown{}, ShouldShutDown{}},
 	Timers: []any{linger{}, retry{}, answerTimeout{}, deliveryTimeout{}, heartbeat{}, fetchWait{}, lag{}, refetch{}, session{},
 		memberSession{}, rebalance{}, beat{}, again{}, worked{}, stalled{}, maxPoll{}, autoCommit{}, freshen{}, metadataBackoff{}, isrCheck{}, imbalanceCheck{}},
-	Later:      []any{metadataBackoff{}, isrCheck{}, imbalanceCheck{}, Shutdown{}, WantShutDown{}, ShouldShutDown{}},
 	Results:    []any{Sent{}, Failed{}, GaveUp{}, Done{}},
 	Facts:      []any{Worked{}, Committed{}, Began{}},
 	Assumes:    engine.Assumptions{FIFO: true, Connections: true, PageCache: true},

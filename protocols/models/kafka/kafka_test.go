@@ -51,7 +51,6 @@ func TestConformance(t *testing.T) {
 	p := Protocol
 	p.Roles = slices.Clone(p.Roles)
 	p.Roles[1].Commands = nil
-	p.Later = slices.DeleteFunc(slices.Clone(p.Later), func(v any) bool { return v == Shutdown{} })
 	enginetest.Run(t, &p, enginetest.Params(configurations()...), enginetest.Goals("leader"), enginetest.Draw(randomCommand), enginetest.Reconfigures(),
 		enginetest.Recovers(recovery("commit=auto")), enginetest.Recovers(recovery("commit=after min-insync-replicas=2 elr=true")))
 }

@@ -24,7 +24,6 @@ var Protocol = engine.Protocol{
 	Timers:     []any{merge{}, retry{}},
 	Results:    []any{Done{}, Values{}, Number{}, TooFew{}, TimedOut{}},
 	Facts:      []any{Dropped{}, Discarded{}},
-	Later:      []any{Discarded{}},
 	Assumes:    engine.Assumptions{WholeBatches: true, ReadsClock: true},
 	Invariants: invariants(),
 	Monitors:   monitors(),

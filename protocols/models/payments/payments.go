@@ -42,7 +42,6 @@ var Protocol = engine.Protocol{
 	Timers:     []any{cardNetwork{}, timeout{}, backoff{}},
 	Results:    []any{Charged{}, Listed{}, Rejected{}, Unknown{}, Refunded{}, NothingToRefund{}, ChargePending{}},
 	Facts:      []any{keyCharged{}},
-	Later:      []any{Refund{}, CreateRefund{}, RefundResponse{}, Refunded{}, NothingToRefund{}, ChargePending{}},
 	Assumes:    engine.Assumptions{Connections: true, ReadsClock: true},
 	Invariants: invariants(),
 	Monitors:   monitors(),

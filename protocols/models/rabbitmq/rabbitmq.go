@@ -33,7 +33,6 @@ var Protocol = engine.Protocol{
 	Timers:     slices.Concat([]any{again{}, worked{}, connect{}, beat{}, audit{}, expire{}, leaderDown{}, netTick{}}, raftsmall.Parts().Timers),
 	Results:    slices.Concat([]any{Confirmed{}, Sent{}, Nacked{}, Returned{}, Told{}}, raftsmall.Parts().Results),
 	Facts:      slices.Concat([]any{Promised{}, Acked{}, Settled{}, Gone{}, Has{}, unfinished{}, restarted{}}, raftsmall.Parts().Facts),
-	Later:      []any{leaderDown{}, netTick{}, unfinished{}, restarted{}},
 	Assumes:    engine.Assumptions{FIFO: true, Connections: true},
 	Audit:      engine.Audit{Lost: lostJobs, Duplicated: duplicatedJobs, Waiting: waitingJobs, FailedButApplied: rejectedJobs},
 	Invariants: invariants(),

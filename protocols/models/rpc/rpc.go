@@ -31,7 +31,6 @@ var Protocol = engine.Protocol{
 	Timers:     []any{deadline{}, again{}, hedge{}, idle{}, turn{}, expired{}, station.Served{}, reconnect{}, failFast{}},
 	Results:    []any{OK{}, DeadlineExceeded{}, Unavailable{}, ResourceExhausted{}, Aborted{}, Indeterminate{}},
 	Facts:      []any{Charged{}, Attempted{}, Expired{}, Started{}, Forwarded{}},
-	Later:      []any{reconnect{}, failFast{}, Forwarded{}, Indeterminate{}},
 	Assumes:    engine.Assumptions{FIFO: true, Connections: true},
 	Explore:    exploration(),
 	Invariants: []engine.Invariant{{Name: "one answer", Title: "Each call returns exactly one result", Check: oneAnswer}},

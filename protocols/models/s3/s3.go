@@ -33,7 +33,6 @@ var Protocol = engine.Protocol{
 	Goals:    goals(),
 	Model:    model(),
 	Audit:    auditor(),
-	Later:    []any{checkPage{}},
 	Explore:  exploration(),
 
 	Layout:   engine.Tiers,

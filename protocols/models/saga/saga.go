@@ -26,7 +26,6 @@ var Protocol = engine.Protocol{
 	Timers:     []any{again{}, relay{}, retry{}, reread{}},
 	Results:    []any{Bought{}, Cancelled{}, TakenBack{}, Stock{}, Failing{}, Denied{}, truckChanged{}},
 	Facts:      []any{Amended{}},
-	Later:      []any{Truck{}, truckChanged{}},
 	Invariants: invariants(),
 	Monitors:   monitors(),
 	Goals:      goals(),

@@ -28,7 +28,6 @@ var Protocol = engine.Protocol{
 	Params: defaults(),
 	Messages: []any{Request{}, Reply{}, Redirect{}, SetSlot{}, OK{}, Update{}, Meet{}, Migrate{}, Migrated{},
 		Question{}, Gather{}, Half{}, Locate{}},
-	Later:   []any{Locate{}},
 	Timers:  []any{retry{}, resend{}, station.Served{}},
 	Results: []any{Stored{}, Value{}, Total{}, Done{}, TryAgain{}, Impossible{}},
 	Facts:   []any{Hopped{}, Ended{}},

@@ -36,7 +36,6 @@ var Protocol = engine.Protocol{
 	Timers:  []any{voteTimeout{}, ackTimeout{}, inDoubt{}, gathered{}, bank.Retry{}},
 	Results: []any{bank.Committed{}, bank.Aborted{}, bank.Balance{}, bank.Refused{}},
 	Facts:   []any{bank.Voted{}, bank.Decided{}},
-	Later:   []any{bank.Transfer{}, bank.TransferRequest{}, bank.TransferReply{}},
 	Assumes: engine.Assumptions{Reliable: true, Synchronous: true, WholeBatches: true},
 
 	Invariants: []engine.Invariant{bank.Atomicity(), bank.Money()},

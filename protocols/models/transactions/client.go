@@ -87,14 +87,7 @@ func (c *client) Step(in engine.Input, out *engine.Out) {
 		c.run(in.Op, lines, out)
 	case Rows:
 		if c.awaits(e.Conn, e.Seq) {
-			statement, _ := sql.Parse(c.query, c.Params.schemas()...)
-			typed := TypedRows{e, make([]bool, len(e.Columns))}
-			copy(typed.Numeric, statement.Numeric()) // SHOW has no select list
-			c.rows(&typed, &statement, out)
-		}
-	case TypedRows:
-		if c.awaits(e.Conn, e.Seq) {
-			c.rows(&e, nil, out)
+			c.rows(&e, out)
 		}
 	case Description:
 		if c.awaits(e.Conn, e.Seq) {
@@ -162,8 +155,14 @@ func severity(tag string) string {
 	return "WARNING"
 }
 
-// rows handles a result. preset is the statement, if it is on a table in the settings.
-func (c *client) rows(r *TypedRows, preset *sql.Statement, out *engine.Out) {
+// rows handles a result.
+func (c *client) rows(r *Rows, out *engine.Out) {
+	var preset *sql.Statement // if it is on a table in the settings
+	if r.Numeric == nil {
+		statement, _ := sql.Parse(c.query, c.Params.schemas()...)
+		preset, r.Numeric = &statement, make([]bool, len(r.Columns))
+		copy(r.Numeric, statement.Numeric()) // SHOW has no select list
+	}
 	selects := strings.HasPrefix(r.Tag, "SELECT")
 	returning := !selects && r.Tag != "SHOW"
 	if c.transcript.table(r); returning {
@@ -171,7 +170,7 @@ func (c *client) rows(r *TypedRows, preset *sql.Statement, out *engine.Out) {
 	}
 	if c.set(rowCount, len(r.Cells)); selects {
 		if c.rememberColumns(r); preset != nil {
-			c.rememberKeys(&r.Rows, preset)
+			c.rememberKeys(r, preset)
 		} else {
 			c.rememberPairs(r)
 		}

@@ -24,14 +24,10 @@ type (
 		Seq     int
 		Tag     string
 		Columns []string
+		Numeric []bool // for each column; nil if the statement is on a table in the settings, whose types the client knows
 		Cells   [][]string
 		Rows    []db.Row // the versions read, each with the ID of its write
 		Status  db.Status
-	}
-	// TypedRows replaces Rows if the statement is not on one of the tables in the settings, whose types the client knows.
-	TypedRows struct {
-		Rows
-		Numeric []bool // for each column
 	}
 	// Description is the response to \d and \dt. It stands for psql's queries of the catalog.
 	Description struct {

@@ -28,7 +28,7 @@ type server struct {
 	written commitLog // for the audit
 }
 
-// A backend is the server's end of a client's latest connection. Checkpoints include it, so a new field would change released runs.
+// A backend is the server's end of a client's latest connection. Checkpoints include it.
 type backend struct {
 	Client engine.NodeID
 	Conn   int
@@ -239,10 +239,8 @@ func (s *step) Done(session int, r db.Result) {
 	case r.Err.Failed():
 		b.Response = ErrorResponse{Conn: b.Conn, Seq: b.Seq, Error: r.Err, Status: r.Status}
 	case r.Columns != nil:
-		rows := Rows{Conn: b.Conn, Seq: b.Seq, Tag: r.Tag, Columns: r.Columns, Cells: r.Cells, Rows: r.Rows, Status: r.Status}
-		if b.Response = rows; r.Numeric != nil {
-			b.Response = TypedRows{rows, r.Numeric}
-		}
+		b.Response = Rows{Conn: b.Conn, Seq: b.Seq, Tag: r.Tag, Columns: r.Columns, Numeric: r.Numeric, Cells: r.Cells, Rows: r.Rows,
+			Status: r.Status}
 	default:
 		b.Response = CommandComplete{Conn: b.Conn, Seq: b.Seq, Tag: r.Tag, Count: rowsIn(r.Tag), Warning: r.Warning, Status: r.Status}
 	}

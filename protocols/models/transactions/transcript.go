@@ -68,7 +68,7 @@ func (t *transcript) error(e sql.Error, statement string) {
 }
 
 // table prints a result.
-func (t *transcript) table(r *TypedRows) {
+func (t *transcript) table(r *Rows) {
 	t.print(strings.Join(append(grid(r.Columns, r.Cells, r.Numeric), rowsFooter(len(r.Cells))), "\n"))
 }
 

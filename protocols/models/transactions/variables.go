@@ -40,7 +40,7 @@ func (c *client) setText(name, value string) {
 }
 
 // rememberColumns sets a variable for each number in a result of one row, and unsets it after any other result.
-func (c *client) rememberColumns(r *TypedRows) {
+func (c *client) rememberColumns(r *Rows) {
 	for i, name := range r.Columns {
 		switch c.unset(name); {
 		case len(r.Cells) != 1 || !r.Numeric[i]:
@@ -53,7 +53,7 @@ func (c *client) rememberColumns(r *TypedRows) {
 }
 
 // rememberPairs sets a variable for each row of a result whose two columns are a name and a number.
-func (c *client) rememberPairs(r *TypedRows) {
+func (c *client) rememberPairs(r *Rows) {
 	for _, row := range r.Cells {
 		if len(row) == 2 && r.Numeric[1] && row[1] != "" {
 			c.setText(row[0], row[1])

@@ -29,7 +29,6 @@ func kinds() []engine.Kind {
 	return []engine.Kind{
 		{Name: "Query", Intent: engine.Ask, Means: "one SQL statement", Bulk: true},
 		{Name: "Rows", Intent: engine.Tell, Means: "a query's result, with the write that produced each row", Bulk: true},
-		{Name: "TypedRows", Intent: engine.Tell, Means: "a query's result, with the types of its columns", Bulk: true},
 		{Name: "Description", Intent: engine.Tell, Means: `the tables' definitions, for \d and \dt`},
 		{Name: "CommandComplete", Intent: engine.Yes, Means: "the statement succeeded", Bulk: true},
 		{Name: "ErrorResponse", Intent: engine.No, Means: "the statement failed, and its transaction or innermost savepoint has aborted", Bulk: true},

@@ -40,7 +40,6 @@ var Protocol = engine.Protocol{
 	Timers:  []any{voteTimeout{}, resend{}, inDoubt{}, bank.Retry{}},
 	Results: []any{bank.Committed{}, bank.Aborted{}, bank.Balance{}, bank.Refused{}, Closed{}},
 	Facts:   []any{bank.Voted{}, bank.Decided{}},
-	Later:   []any{bank.Transfer{}, bank.TransferRequest{}, bank.TransferReply{}},
 
 	Invariants: []engine.Invariant{bank.Money(), bank.Atomicity(),
 		{Name: "promise", Title: "A participant that voted yes never aborts unilaterally", Check: promise, Says: saysPromise, Guaranteed: engine.Unless(givingUp)}},

@@ -29,7 +29,6 @@ var Protocol = engine.Protocol{
 	Timers:     []any{filtered{}, connectTimeout{}, readTimeout{}, patience{}, again{}, station.Served{}, tripOver{}, refresh{}},
 	Results:    []any{Page{}, Failed{}, GaveUp{}},
 	Facts:      []any{Judged{}, Answered{}, Started{}},
-	Later:      []any{Register{}, tripOver{}, refresh{}},
 	Assumes:    engine.Assumptions{FIFO: true, Connections: true},
 	Invariants: invariants(),
 	Monitors:   monitors(),

@@ -181,6 +181,3 @@ type (
 
 // Timers lists the machines' own timers.
 func Timers() []any { return []any{served{}, resume{}, redeliver{}, periodic{}, surveyDue{}} }
-
-// Later lists the types that came after the first release: see [engine.Protocol.Later].
-func Later() []any { return []any{Survey{}, Backlog{}, surveyDue{}, Flush{}, Flushed{}} }

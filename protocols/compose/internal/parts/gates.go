@@ -11,7 +11,7 @@ import (
 const httpOK, httpInternalError = 200, 500
 
 func envoyKind() *Kind {
-	return &Kind{Protocol: &envoy.Protocol, Title: "Envoy", Icon: engine.ProxyIcon, Headline: "rotation", Caption: "% in rotation", LaterInPlace: 5,
+	return &Kind{Protocol: &envoy.Protocol, Title: "Envoy", Icon: engine.ProxyIcon, Headline: "rotation", Caption: "% in rotation",
 		Gate: &Gate{Front: "visitors", Middle: "proxy", Back: "host",
 			Request: func(id int) any { return envoy.Request{Call: id} },
 			Response: func(id int, ok bool) any {
@@ -36,7 +36,7 @@ func envoyKind() *Kind {
 }
 
 func hystrixKind() *Kind {
-	return &Kind{Protocol: &hystrix.Protocol, Title: "Hystrix", Icon: engine.BreakerIcon, Headline: "tripped", Caption: "% open", LaterInPlace: 1,
+	return &Kind{Protocol: &hystrix.Protocol, Title: "Hystrix", Icon: engine.BreakerIcon, Headline: "tripped", Caption: "% open",
 		Defaults: "fallback=none", // a handler writes its own, with try and else
 		Gate: &Gate{Front: "visitors", Middle: "caller", Back: "shard", Inline: true,
 			Request: func(id int) any { return hystrix.Request{Call: id} },

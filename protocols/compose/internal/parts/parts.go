@@ -29,9 +29,6 @@ type Kind struct {
 	KeepsLog bool
 	// Defers says that a server goes on with a command in the background, even if its client is gone.
 	Defers bool
-	// LaterInPlace is how many of the engine's first Later types a system numbers in place, because release 0d2e816 did. It numbers the
-	// others last, as the engine does, so that they change no released run.
-	LaterInPlace int
 	// Transaction is set if the client has transactions.
 	Transaction *Transaction
 	// Locks is set if the client has locks.

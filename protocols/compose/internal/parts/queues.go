@@ -7,7 +7,7 @@ import (
 )
 
 func kafkaKind() *Kind {
-	return &Kind{Protocol: &kafka.Protocol, Title: "Kafka", Icon: engine.QueueIcon, Client: "producer", Consumer: "consumer", LaterInPlace: 6,
+	return &Kind{Protocol: &kafka.Protocol, Title: "Kafka", Icon: engine.QueueIcon, Client: "producer", Consumer: "consumer",
 		Headline: "lag", Caption: "lag %", Routine: kafkaRoutine, Trail: kafkaTrail(),
 		Read: func(result any) Output {
 			at, sent := result.(kafka.Sent)
@@ -22,7 +22,7 @@ func (k *Kind) HasGroups() bool { return k.Protocol == &kafka.Protocol }
 func GroupLag(own *engine.Global, group string) int64 { return kafka.Lag(own, group) }
 
 func rabbitmqKind() *Kind {
-	return &Kind{Protocol: &rabbitmq.Protocol, Title: "RabbitMQ", Icon: engine.QueueIcon, Client: "publisher", Consumer: "consumer", LaterInPlace: 4,
+	return &Kind{Protocol: &rabbitmq.Protocol, Title: "RabbitMQ", Icon: engine.QueueIcon, Client: "publisher", Consumer: "consumer",
 		Defaults: "publisher-backoff=500ms", // without it, a failover under load sets off a storm of republishing
 		Headline: "ready", Caption: "% ready",
 		Instead: func(measure func(string) int64) string { // with an unlimited prefetch, the whole backlog is unacked

@@ -7,7 +7,7 @@ import (
 )
 
 func cassandraKind() *Kind {
-	return &Kind{Protocol: &cassandra.Protocol, Title: "Cassandra", Icon: engine.DatabaseIcon, Client: "client", Headline: "hints", Caption: "hints: %", LaterInPlace: 1,
+	return &Kind{Protocol: &cassandra.Protocol, Title: "Cassandra", Icon: engine.DatabaseIcon, Client: "client", Headline: "hints", Caption: "hints: %",
 		Routine: cassandraRoutine, Trail: cassandraTrail(),
 		Read: func(result any) Output {
 			rows, _ := result.(cassandra.Rows)
