@@ -309,4 +309,3 @@ func TestAViolationSaysItsValues(t *testing.T) {
 		t.Errorf("got %v", err)
 	}
 }
-

@@ -23,9 +23,9 @@ func (s *server) change(id engine.OpID, command any, out *engine.Out) (asked boo
 	case !s.leads() && s.raft.lead() == lib.None:
 		return s.decline(id, "no leader is known", out)
 	case !s.leads():
-		return s.decline(id, serverID(s.raft.lead()).String()+" leads, and takes changes of members", out)
+		return s.decline(id, serverID(s.raft.lead()).String()+" is the leader, and only the leader accepts configuration changes", out)
 	case s.raft.transferee() != lib.None:
-		return s.decline(id, "leadership is being handed over", out)
+		return s.decline(id, "a leadership transfer is in progress", out)
 	case nonsense != "":
 		return s.decline(id, nonsense, out)
 	}
@@ -41,7 +41,7 @@ func (s *server) change(id engine.OpID, command any, out *engine.Out) (asked boo
 		panic(err) // it leads, is a member, and hands over to nobody
 	}
 	if untimely != "" {
-		out.Note("% rejects the configuration change: %. etcd/raft appends an empty entry instead.", s.ID, reason(untimely))
+		out.Note("% rejects the configuration change: %. etcd/raft appends an empty entry instead.", s.ID, untimely)
 		out.Return(id, Refused{untimely})
 		return true
 	}
@@ -55,7 +55,7 @@ func (s *server) untimely(cc *pb.ConfChangeV2) string {
 	joint := len(s.raft.tracker().Voters[1]) > 0
 	switch leave := cc.LeaveJoint(); {
 	case s.raft.pendingConf() > s.raft.applied():
-		return fmt.Sprintf("an earlier change may be under way, up to entry %d", s.raft.pendingConf())
+		return fmt.Sprintf("an earlier change may still be pending, up to entry %d", s.raft.pendingConf())
 	case joint && !leave:
 		return "the joint configuration must be left first"
 	case !joint && leave:
@@ -87,7 +87,7 @@ func (s *server) impossible(cc *pb.ConfChangeV2) string {
 	case err != nil:
 		return err.Error()
 	case joint && !autoLeave && maps.Equal(cfg.Voters[0], t.Voters[0]):
-		return "the voters would stay the same, so there is nothing to be joint about"
+		return "the voters would not change, so no joint configuration is needed"
 	}
 	return ""
 }

@@ -69,7 +69,7 @@ func TestALeaderThatHandsOverTakesNoRequests(t *testing.T) {
 	c.do("crash n3", "command n1 propose key=x value=1")
 	c.run(100 * engine.Millisecond)
 	c.do("command n1 transfer to=n3", "command n1 propose key=x value=2", "command c1 put key=x value=3")
-	if r, ok := c.Ops()[2].Out.(Refused); !ok || r.Why != "leadership is being handed over" {
+	if r, ok := c.Ops()[2].Out.(Refused); !ok || r.Why != "a leadership transfer is in progress" {
 		t.Errorf("a proposal meanwhile answers %v", c.Ops()[2].Out)
 	}
 	c.run(50 * engine.Millisecond)
@@ -88,9 +88,9 @@ func TestWhatMakesNoSenseIsRefusedWithItsReason(t *testing.T) {
 	lines := []struct{ line, why string }{
 		{"command n1 propose key=x value=1", "no leader is known"},
 		{"command n1 transfer to=n2", "no leader is known"},
-		{"command n1 transfer to=n4", "n4 is no member of the cluster"},
-		{"command n1 transfer to=c1", "c1 is no member of the cluster"},
-		{"command n1 transfer to=c1", "c1 is no member of the cluster"},
+		{"command n1 transfer to=n4", "n4 is not a cluster member"},
+		{"command n1 transfer to=c1", "c1 is not a cluster member"},
+		{"command n1 transfer to=c1", "c1 is not a cluster member"},
 	}
 	for _, l := range lines {
 		c.do(l.line)
@@ -98,7 +98,7 @@ func TestWhatMakesNoSenseIsRefusedWithItsReason(t *testing.T) {
 	c.until("agree")
 	lead := LeaderOf(c.Global()).String()
 	for _, l := range []string{"command " + lead + " campaign", "command " + lead + " transfer to=" + lead} {
-		lines = append(lines, struct{ line, why string }{l, map[bool]string{true: "it leads already", false: lead + " leads already"}[strings.HasSuffix(l, "campaign")]})
+		lines = append(lines, struct{ line, why string }{l, map[bool]string{true: "it is already the leader", false: lead + " is already the leader"}[strings.HasSuffix(l, "campaign")]})
 		c.do(l)
 	}
 	for i, l := range lines {

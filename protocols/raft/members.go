@@ -97,7 +97,7 @@ func (s *server) changeOf(command any) (cc *pb.ConfChangeV2, nonsense string) {
 
 func (s *server) noServer(id engine.NodeID) string {
 	if id.Letter() != 'n' {
-		return id.String() + " is no server"
+		return id.String() + " is not a server"
 	}
 	return ""
 }
@@ -107,21 +107,21 @@ func (s *server) memberAlready(id engine.NodeID) string {
 	case p == nil:
 		return ""
 	case p.IsLearner:
-		return id.String() + " is a learner already"
+		return id.String() + " is already a learner"
 	}
-	return id.String() + " is a voter already"
+	return id.String() + " is already a voter"
 }
 
 func (s *server) noMember(id engine.NodeID) string {
 	if s.raft.tracker().Progress[raftID(id)] == nil {
-		return id.String() + " is no member of the cluster"
+		return id.String() + " is not a cluster member"
 	}
 	return ""
 }
 
 func (s *server) noLearner(id engine.NodeID) string {
 	if p := s.raft.tracker().Progress[raftID(id)]; p == nil || !p.IsLearner {
-		return id.String() + " is no learner"
+		return id.String() + " is not a learner"
 	}
 	return ""
 }
@@ -129,7 +129,7 @@ func (s *server) noLearner(id engine.NodeID) string {
 func (s *server) noChange(r Reconfigure) string {
 	all := slices.Concat(r.Voters, r.Learners, r.Remove)
 	if len(all) == 0 {
-		return "nothing is to change"
+		return "the change is empty"
 	}
 	for i, id := range all {
 		if why := s.noServer(id); why != "" {

@@ -98,7 +98,7 @@ func TestALearnerGetsTheLogAndHasNoVote(t *testing.T) {
 	if c.goal("leader").Reached(c.World) || c.goal("candidate n4").Reached(c.World) {
 		t.Error("a learner has helped to elect, or has asked for votes")
 	}
-	for line, why := range map[string]string{"command n4 campaign": "it has no vote", "command n2 transfer to=n4": "n4 has no vote"} {
+	for line, why := range map[string]string{"command n4 campaign": "it is not a voter", "command n2 transfer to=n4": "n4 is not a voter"} {
 		if got := c.result(line); got != (Refused{why}) {
 			t.Errorf("%s: %v", line, got)
 		}
@@ -136,7 +136,7 @@ func TestALeaderThatIsRemovedCommitsThatAndStopsLeading(t *testing.T) {
 	if s.status() != statusOutsider || s.raft.term() > 2 || c.conf("n2") != "[2 3]" {
 		t.Errorf("n1 is %s in term %d; for n2 %s decide", s.status(), s.raft.term(), c.conf("n2"))
 	}
-	if got := c.result("command n1 campaign"); got != (Refused{"it is no member of the cluster"}) {
+	if got := c.result("command n1 campaign"); got != (Refused{"it is not a cluster member"}) {
 		t.Errorf("a campaign of it answers %v", got)
 	}
 	c.do("command c1 put key=x value=9") // whom it last knew as the leader was n1
@@ -332,7 +332,7 @@ func TestTheLastVoterStays(t *testing.T) {
 func TestAChangeThatComesTooEarlyIsRefusedAndLeavesAnEmptyEntry(t *testing.T) {
 	c := led(t, 3, 2, nil)
 	c.do("command n1 add-voter node=n4")
-	if got := c.result("command n1 add-voter node=n5"); got != (Refused{"an earlier change may be under way, up to entry 2"}) {
+	if got := c.result("command n1 add-voter node=n5"); got != (Refused{"an earlier change may still be pending, up to entry 2"}) {
 		t.Errorf("it answers %v", got)
 	}
 	if e := c.server("n1").log.at(3); e.Type != pb.EntryNormal || len(e.Data) != 0 {
@@ -364,21 +364,21 @@ func TestAChangeOfMembersThatMakesNoSenseIsRefusedWithItsReason(t *testing.T) {
 	c.until("agree")
 	last := c.server("n1").log.last()
 	for _, x := range []struct{ line, why string }{
-		{"n1 add-voter node=n2", "n2 is a voter already"},
-		{"n1 add-voter node=n4", "n4 is a learner already"},
-		{"n1 add-learner node=n4", "n4 is a learner already"},
-		{"n1 add-learner node=n3", "n3 is a voter already"},
-		{"n1 add-voter node=c1", "c1 is no server"},
-		{"n1 promote node=n2", "n2 is no learner"},
-		{"n1 promote node=n5", "n5 is no learner"},
-		{"n1 remove-member node=n5", "n5 is no member of the cluster"},
-		{"n1 reconfigure", "nothing is to change"},
-		{"n1 reconfigure voters=n4,c1", "c1 is no server"},
+		{"n1 add-voter node=n2", "n2 is already a voter"},
+		{"n1 add-voter node=n4", "n4 is already a learner"},
+		{"n1 add-learner node=n4", "n4 is already a learner"},
+		{"n1 add-learner node=n3", "n3 is already a voter"},
+		{"n1 add-voter node=c1", "c1 is not a server"},
+		{"n1 promote node=n2", "n2 is not a learner"},
+		{"n1 promote node=n5", "n5 is not a learner"},
+		{"n1 remove-member node=n5", "n5 is not a cluster member"},
+		{"n1 reconfigure", "the change is empty"},
+		{"n1 reconfigure voters=n4,c1", "c1 is not a server"},
 		{"n1 reconfigure voters=n4 learners=n2 remove=n2", "n2 is named twice"},
-		{"n1 reconfigure remove=n4 transition=explicit", "the voters would stay the same, so there is nothing to be joint about"},
-		{"n1 reconfigure voters=n4 remove=n5", "n5 is no member of the cluster"},
-		{"n2 add-voter node=n5", "n1 leads, and takes changes of members"},
-		{"n4 leave-joint", "n1 leads, and takes changes of members"},
+		{"n1 reconfigure remove=n4 transition=explicit", "the voters would not change, so no joint configuration is needed"},
+		{"n1 reconfigure voters=n4 remove=n5", "n5 is not a cluster member"},
+		{"n2 add-voter node=n5", "n1 is the leader, and only the leader accepts configuration changes"},
+		{"n4 leave-joint", "n1 is the leader, and only the leader accepts configuration changes"},
 	} {
 		if got := c.result("command " + x.line); got != (Refused{x.why}) {
 			t.Errorf("%s: %v, not %q", x.line, got, x.why)
@@ -387,7 +387,7 @@ func TestAChangeOfMembersThatMakesNoSenseIsRefusedWithItsReason(t *testing.T) {
 	c.do("crash n3", "command n1 propose key=x value=1")
 	c.run(100 * engine.Millisecond)
 	c.do("command n1 transfer to=n3")
-	if got := c.result("command n1 remove-member node=n3"); got != (Refused{"leadership is being handed over"}) {
+	if got := c.result("command n1 remove-member node=n3"); got != (Refused{"a leadership transfer is in progress"}) {
 		t.Errorf("while n1 hands over: %v", got)
 	}
 	if c.server("n1").log.last() != last+1 {

@@ -56,7 +56,7 @@ type (
 
 func (Done) Text() string      { return "done" }
 func (v Value) Text() string   { return "value " + quoteValue(v.Value) }
-func (r Refused) Text() string { return reason(r.Why) }
+func (r Refused) Text() string { return r.Why }
 
 // Refuses marks it as an answer that says no.
 func (Refused) Refuses() {}

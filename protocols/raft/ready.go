@@ -91,7 +91,7 @@ func (s *server) apply(e *pb.Entry, out *engine.Out) {
 	switch {
 	case st == stale && i >= 0 && s.pending[i].Op != 0: // passed on to a leader, a proposal may come after a later one
 		out.Note("% skips entry %: its own proposal % was overtaken by a later one.", s.ID, e.Index, q.Seq)
-		out.Return(s.pending[i].Op, Refused{"a later proposal of its own has overtaken it"})
+		out.Return(s.pending[i].Op, Refused{"a later proposal from the same server overtook it"})
 		s.pending = slices.Delete(s.pending, i, i+1)
 		return
 	case st != fresh:

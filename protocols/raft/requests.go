@@ -58,9 +58,9 @@ func (s *server) propose(id engine.OpID, p Propose, out *engine.Out) (asked bool
 	if err := s.rn.Propose(appendRequest(nil, &q)); err != nil {
 		why := "no leader is known"
 		if s.raft.transferee() != lib.None {
-			why = "leadership is being handed over"
+			why = "a leadership transfer is in progress"
 		}
-		out.Note("% cannot propose %: %.", s.ID, o.label(), reason(why))
+		out.Note("% cannot propose %: %.", s.ID, o.label(), why)
 		out.Return(id, Refused{why})
 		return false
 	}
@@ -84,13 +84,13 @@ func (s *server) own(o op, out *engine.Out) request {
 func (s *server) campaign(id engine.OpID, out *engine.Out) (asked bool) {
 	switch {
 	case s.leads():
-		return s.decline(id, "it leads already", out)
+		return s.decline(id, "it is already the leader", out)
 	case !s.promotable() && s.status() == statusOutsider:
-		return s.decline(id, "it is no member of the cluster", out)
+		return s.decline(id, "it is not a cluster member", out)
 	case !s.promotable():
-		return s.decline(id, "it has no vote", out)
+		return s.decline(id, "it is not a voter", out)
 	case s.lease.others.Other(s.ID) != 0:
-		return s.decline(id, "it has told "+s.lease.others.Other(s.ID).String()+" that it follows it, and that lease is not over", out)
+		return s.decline(id, "it granted "+s.lease.others.Other(s.ID).String()+" a lease that has not expired", out)
 	}
 	if err := s.rn.Campaign(); err != nil {
 		panic(err) // the library has no reason to refuse
@@ -106,13 +106,13 @@ func (s *server) transfer(id engine.OpID, to engine.NodeID, out *engine.Out) (as
 	lead := s.raft.lead()
 	switch {
 	case to.Letter() != 'n' || s.raft.tracker().Progress[raftID(to)] == nil:
-		return s.decline(id, to.String()+" is no member of the cluster", out)
+		return s.decline(id, to.String()+" is not a cluster member", out)
 	case s.raft.tracker().Progress[raftID(to)].IsLearner:
-		return s.decline(id, to.String()+" has no vote", out)
+		return s.decline(id, to.String()+" is not a voter", out)
 	case lead == lib.None:
 		return s.decline(id, "no leader is known", out)
 	case lead == raftID(to):
-		return s.decline(id, to.String()+" leads already", out)
+		return s.decline(id, to.String()+" is already the leader", out)
 	}
 	s.rn.TransferLeader(raftID(to))
 	out.Return(id, Done{})
@@ -121,7 +121,7 @@ func (s *server) transfer(id engine.OpID, to engine.NodeID, out *engine.Out) (as
 
 // decline answers a command that makes no sense now, and what the library would only ignore.
 func (s *server) decline(id engine.OpID, why string, out *engine.Out) (asked bool) {
-	out.Note("% rejects the command: %.", s.ID, reason(why))
+	out.Note("% rejects the command: %.", s.ID, why)
 	out.Return(id, Refused{why})
 	return false
 }

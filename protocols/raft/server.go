@@ -263,7 +263,7 @@ func (s *server) settle(out *engine.Out) {
 func (s *server) receive(m *Message, out *engine.Out) (asked bool) {
 	if m.Type == pb.MsgHeartbeat && m.Commit > s.log.last() && m.Term >= s.raft.term() {
 		replog.Halted(out)
-		s.halt(fmt.Sprintf("its leader was told that it has %s, and it has %d: its disk has lost some", say.Count(m.Commit, "entry", "entries"), s.log.last()), out)
+		s.halt(fmt.Sprintf("it had acknowledged %s, but its log now has %d, so its disk has lost data", say.Count(m.Commit, "entry", "entries"), s.log.last()), out)
 		return false
 	}
 	if m.Type == pb.MsgReadIndex && s.leads() && !s.isVoter() {
@@ -301,7 +301,7 @@ func (s *server) receive(m *Message, out *engine.Out) (asked bool) {
 func (s *server) halt(why string, out *engine.Out) {
 	s.halted = why
 	s.disarm(out)
-	out.Note("% halts: %.", s.ID, reason(why))
+	out.Note("% halts: %.", s.ID, why)
 }
 
 // Ended tells that the server has halted.

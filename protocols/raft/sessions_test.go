@@ -235,7 +235,7 @@ func TestAProposalThatALaterOneOfTheSameServerHasOvertakenIsRefusedSinceItHasNoE
 	c.run(engine.Second)
 	c.holds("value key=x is=second")
 	ops := c.Ops()
-	if len(ops) != 2 || ops[0].Out != any(Refused{"a later proposal of its own has overtaken it"}) || ops[1].Out != any(Done{}) {
+	if len(ops) != 2 || ops[0].Out != any(Refused{"a later proposal from the same server overtook it"}) || ops[1].Out != any(Done{}) {
 		t.Errorf("expected the first to be refused and the second to be done, got %+v", ops)
 	}
 	c.holds("linearizable")

@@ -82,7 +82,7 @@ func (s *server) View(v *engine.View) {
 	v.Status(s.status())
 	if s.rn == nil {
 		v.Epoch(int64(s.log.hard.Term))
-		v.Field("halted", reason(s.halted))
+		v.Field("halted", s.halted)
 		return
 	}
 	v.Epoch(int64(s.raft.term()))
@@ -129,7 +129,7 @@ func (s *server) viewFields(v *engine.View) {
 		}
 	}
 	if s.halted != "" {
-		v.Field("halted", reason(s.halted))
+		v.Field("halted", s.halted)
 	}
 }
 

@@ -42,7 +42,7 @@ func (d *driver) cause(c check) string {
 		return ""
 	}
 	return d.noFailover() + when + say.Sprintf("%d of %d requests failed. The commonest reason, for %d of them: %s.", t.failed, t.sent,
-		t.reasons[t.commonest], d.script.Cluster.Protocol.System.Display(engine.Plain(machine.Reworded(t.commonest))))
+		t.reasons[t.commonest], d.script.Cluster.Protocol.System.Display(engine.Plain(t.commonest)))
 }
 
 // seconds writes a time such as 2.25 s.

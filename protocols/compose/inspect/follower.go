@@ -105,7 +105,7 @@ func (f *follower) addText(e *entry, tone Tone, text string) {
 	for at > 0 && f.steps[at-1].Event > e.event {
 		at--
 	}
-	s := Step{Event: e.event, At: f.rec.Trace().Event(e.event).At, Machine: e.machine.ID, Text: engine.Plain(machine.Reworded(text)), Tone: tone, Box: boxOf(e.machine)}
+	s := Step{Event: e.event, At: f.rec.Trace().Event(e.event).At, Machine: e.machine.ID, Text: engine.Plain(text), Tone: tone, Box: boxOf(e.machine)}
 	f.weigh(&s, e)
 	f.steps = slices.Insert(f.steps, at, s)
 }

@@ -124,7 +124,7 @@ func (p *Path) judge(w *sim.World, op *sim.Op) {
 	case op.Open():
 		p.Outcome = p.ID + " has had no response."
 	case ok:
-		p.Outcome = p.ID + " failed after " + took + ": " + machine.Reworded(failed.Reason) + "."
+		p.Outcome = p.ID + " failed after " + took + ": " + failed.Reason + "."
 	default:
 		p.Outcome = p.ID + " was confirmed after " + took + "."
 	}

@@ -46,21 +46,21 @@ func (b Begin) Refusal(members []engine.NodeID) string {
 		return b.refusal(members)
 	}
 	if b.Amount < 1 {
-		return "a transaction moves an amount of at least 1"
+		return "the amount must be at least 1"
 	}
 	if b.From == (Account{}) || len(b.To) == 0 {
-		return "a transaction moves from one account to others"
+		return "both from and to are required"
 	}
 	for i, a := range b.To {
 		if a == b.From || slices.Contains(b.To[:i], a) {
-			return say.Sprintf("it names %v twice", a)
+			return say.Sprintf("the transaction lists %v twice", a)
 		}
 		if !IsParticipant(a.Node) || !slices.Contains(members, a.Node) {
-			return say.Sprintf("%v is no participant", a.Node)
+			return say.Sprintf("%v is not a participant", a.Node)
 		}
 	}
 	if !IsParticipant(b.From.Node) || !slices.Contains(members, b.From.Node) {
-		return say.Sprintf("%v is no participant", b.From.Node)
+		return say.Sprintf("%v is not a participant", b.From.Node)
 	}
 	return ""
 }
@@ -68,20 +68,20 @@ func (b Begin) Refusal(members []engine.NodeID) string {
 // refusal is Refusal for a transaction that names what changes.
 func (b Begin) refusal(members []engine.NodeID) string {
 	if b.From != (Account{}) || len(b.To) > 0 || b.Amount != 0 {
-		return "moves stand instead of from, to and amount"
+		return "moves cannot be combined with from, to or amount"
 	}
 	sum := int64(0)
 	for i, m := range b.Moves {
 		sum += m.Amount
 		if slices.ContainsFunc(b.Moves[:i], func(x Move) bool { return x.Account == m.Account }) {
-			return say.Sprintf("it names %v twice", m.Account)
+			return say.Sprintf("the transaction lists %v twice", m.Account)
 		}
 		if !IsParticipant(m.Account.Node) || !slices.Contains(members, m.Account.Node) {
-			return say.Sprintf("%v is no participant", m.Account.Node)
+			return say.Sprintf("%v is not a participant", m.Account.Node)
 		}
 	}
 	if sum != 0 {
-		return say.Sprintf("what it takes and what it gives differ by %d", sum)
+		return say.Sprintf("the moves must sum to 0, not %d", sum)
 	}
 	return ""
 }

@@ -57,7 +57,7 @@ func (c *question) step(b *engine.Birth, patience engine.Duration, in engine.Inp
 	case Read:
 		if !IsParticipant(e.Account.Node) || !slices.Contains(b.Members, e.Account.Node) {
 			out.Note("% cannot read %: % is not a participant.", b.ID, e.Account.String(), e.Account.Node)
-			out.Return(in.Op, Refused{e.Account.Node.String() + " is no participant"})
+			out.Return(in.Op, Refused{e.Account.Node.String() + " is not a participant"})
 			return
 		}
 		c.op, c.account = in.Op, e.Account

@@ -106,3 +106,9 @@ func (Aborted) Refuses() {}
 
 // Refuses marks it as an answer that says no.
 func (Refused) Refuses() {}
+
+// Text describes the result for display.
+func (a Aborted) Text() string { return "aborted: " + a.Why }
+
+// Text returns the reason.
+func (r Refused) Text() string { return r.Why }

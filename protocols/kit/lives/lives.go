@@ -21,15 +21,15 @@ const (
 
 // Begin returns the base of this incarnation's ID range; IDs start just above it. For the first incarnation it returns 0 and writes
 // nothing. A node calls it once, at startup.
-func Begin(e engine.Start, out *engine.Out) int { return Restarts(e, diskLife, out) * numbers }
+func Begin(e engine.Start, out *engine.Out) int { return Restarts(e, out) * numbers }
 
-// Restarts returns the node's restart count and persists it under key. Nothing is written before the first restart. A node calls it
+// Restarts returns the node's restart count and persists it. Nothing is written before the first restart. A node calls it
 // once, at startup.
-func Restarts(e engine.Start, key string, out *engine.Out) (restarts int) {
+func Restarts(e engine.Start, out *engine.Out) (restarts int) {
 	if e.Restart {
-		e.Disk.Get(key, &restarts)
+		e.Disk.Get(diskLife, &restarts)
 		restarts = max(restarts, e.LostRestarts) + 1
-		out.Persist(key, restarts)
+		out.Persist(diskLife, restarts)
 	}
 	return restarts
 }

@@ -14,7 +14,7 @@ type alert struct {
 	rules    []rule
 	mirror   int // index of the mirror in use
 	attempts int // mirrors tried in this step
-	round int // counts steps; unique across restarts
+	round    int // counts steps; unique across restarts
 }
 
 type rule struct {

@@ -42,13 +42,13 @@ type Metric struct {
 // both carry the number of the step that asked.
 type (
 	Evaluate struct {
-		Rule int
-		Expr Expr
+		Rule  int
+		Expr  Expr
 		Round int `id:"true"`
 	}
 	Signal struct {
-		Rule int
-		On   bool
+		Rule  int
+		On    bool
 		Round int `id:"true"`
 	}
 )

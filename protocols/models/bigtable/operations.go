@@ -82,35 +82,20 @@ type (
 // Refuses marks the result as a refusal.
 func (Impossible) Refuses() {}
 
-// Values of Impossible.Why that are reworded for display. They are part of run hashes and must not change.
+// Values of Impossible.Why.
 const (
-	whyMoving    = "the tablet is on its way already"
-	whyReserved  = "no tablet can begin there"
-	whyBoundary  = "a tablet begins there already"
-	whyNotServed = "it does not serve that tablet"
+	whyMoving    = "the tablet is already being reassigned"
+	whyReserved  = "that row key is reserved and cannot be a split point"
+	whyBoundary  = "that row is already a tablet boundary"
+	whyNotServed = "this server is not serving that tablet"
 )
 
-// reason returns Why as it is displayed.
-func (r Impossible) reason() string {
-	switch r.Why {
-	case whyMoving:
-		return "the tablet is already being reassigned"
-	case whyReserved:
-		return "that row key is reserved and cannot be a split point"
-	case whyBoundary:
-		return "that row is already a tablet boundary"
-	case whyNotServed:
-		return "this server is not serving that tablet"
-	}
-	return r.Why
-}
-
 // Text gives the reason.
-func (r Impossible) Text() string { return "refused: " + r.reason() }
+func (r Impossible) Text() string { return "refused: " + r.Why }
 
 // refuse rejects a command.
 func refuse(id engine.NodeID, op engine.OpID, why string, out *engine.Out) {
-	out.Note("% rejects the command: %.", id, Impossible{why}.reason())
+	out.Note("% rejects the command: %.", id, why)
 	out.Return(op, Impossible{why})
 }
 

@@ -16,8 +16,7 @@ const (
 	localQuorum = "LOCAL_QUORUM"
 )
 
-// withConsistency gives a statement that names no consistency level the configured one. QUORUM stays implicit, because messages are part of
-// a run's hash.
+// withConsistency gives a statement that names no consistency level the configured one. QUORUM is the default, and stays implicit.
 func (p *Params) withConsistency(statement any) any {
 	explicit := func(level string) string {
 		if level == quorum {

@@ -33,7 +33,7 @@ func (n *node) decommission(op engine.OpID, out *engine.Out) {
 	switch {
 	case self.Leaving || self.Tokens == 0:
 		out.Note("% cannot be decommissioned: it is already leaving or is not in the ring.", n.ID)
-		out.Return(op, Unsupported{"it is no member of the ring"})
+		out.Return(op, Unsupported{"the node is not a normal member of the ring"})
 	case stay < n.Params.ReplicationFactor:
 		out.Note("% cannot be decommissioned: too few nodes would remain for a replication factor of %.", n.ID, n.Params.ReplicationFactor)
 		out.Return(op, Unsupported{"not enough live nodes to maintain replication factor"})

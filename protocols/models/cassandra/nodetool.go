@@ -48,7 +48,7 @@ func (n *node) nodetool(in engine.Input, out *engine.Out) {
 	case stream:
 		n.streamToNewReplicas(out)
 	case session:
-		n.endRepair(Unsupported{"some replica has not answered"}, out)
+		n.endRepair(Unsupported{"repair failed: a replica did not respond"}, out)
 	}
 }
 

@@ -108,20 +108,8 @@ func (t WriteTimeout) Text() string    { return "write timed out" + received(t.R
 func (OperationTimedOut) Text() string { return "no response from any coordinator" }
 func (Finished) Text() string          { return "done" }
 
-// Text rewords Why for display. Why itself is part of the run hash.
-func (u Unsupported) Text() string {
-	switch u.Why {
-	case "it is no member of the ring":
-		return "the node is not a normal member of the ring"
-	case "a repair is under way":
-		return "a repair is already running"
-	case "some replica is down":
-		return "repair failed: a replica is down"
-	case "some replica has not answered":
-		return "repair failed: a replica did not respond"
-	}
-	return u.Why
-}
+// Text gives the reason.
+func (u Unsupported) Text() string { return u.Why }
 
 func received(n, of int) string {
 	return ": " + strconv.Itoa(n) + " of " + plural(of, "replica") + " responded"

@@ -38,7 +38,7 @@ const (
 // repair requests Merkle trees from every node that shares a range with this one.
 func (n *node) repair(op engine.OpID, out *engine.Out, now engine.Time) {
 	if n.repairs.Req != (Request{}) {
-		out.Return(op, Unsupported{"a repair is under way"})
+		out.Return(op, Unsupported{"a repair is already running"})
 		return
 	}
 	r := repair{Req: n.request(), Op: op, Parts: n.parts()}
@@ -57,7 +57,7 @@ func (n *node) repair(op engine.OpID, out *engine.Out, now engine.Time) {
 	}
 	if n.countUp(peers) < len(peers) {
 		out.Note("% cannot run a repair: at least one of % is down.", n.ID, names(peers))
-		out.Return(op, Unsupported{"some replica is down"})
+		out.Return(op, Unsupported{"repair failed: a replica is down"})
 		return
 	}
 	out.Note("% starts an anti-entropy repair and requests Merkle trees from the replicas.", n.ID)

@@ -62,7 +62,7 @@ func (c *caller) handleReply(r request, e *reply, out *engine.Out) {
 		if e.Error != "" {
 			c.failures++
 			pause := min(watchRetry*engine.Duration(c.failures*c.failures), watchRetryMax)
-			out.Note("%'s blocking query fails: %. It keeps its cached list and retries in %.", c.ID, errorText(e.Error), pause)
+			out.Note("%'s blocking query fails: %. It keeps its cached list and retries in %.", c.ID, e.Error, pause)
 			out.SetTimer(watchAgain{}, pause)
 			return
 		}
@@ -83,5 +83,5 @@ func (c *caller) handleReply(r request, e *reply, out *engine.Out) {
 		c.Tell(op, e.Passing, out)
 		return
 	}
-	out.Note("%'s lookup fails: %.", c.ID, errorText(e.Error))
+	out.Note("%'s lookup fails: %.", c.ID, e.Error)
 }

@@ -106,7 +106,7 @@ func (m reply) Label() string {
 	if m.Passing != nil {
 		return string(engine.AppendIDs(nil, m.Passing, ' '))
 	}
-	return errorText(m.Error)
+	return m.Error
 }
 
 func kinds() []engine.Kind {

@@ -59,7 +59,7 @@ func (a *agent) handleReply(r request, e *reply, out *engine.Out) {
 	switch r.Do {
 	case nodeServices:
 		if failed {
-			out.Note("%'s anti-entropy sync fails: %. It will retry.", a.ID, errorText(e.Error))
+			out.Note("%'s anti-entropy sync fails: %. It will retry.", a.ID, e.Error)
 			out.SetTimerIn(antiEntropy{}, engine.Between(retryFailInterval, 2*retryFailInterval))
 			return
 		}
@@ -70,7 +70,7 @@ func (a *agent) handleReply(r request, e *reply, out *engine.Out) {
 		}
 		a.fullSync = false
 		if failed { // best effort: not retried until the next change or full sync
-			out.Note("% fails to sync its % status to the catalog: %.", a.ID, a.status, errorText(e.Error))
+			out.Note("% fails to sync its % status to the catalog: %.", a.ID, a.status, e.Error)
 			return
 		}
 		if a.synced = a.gone == (r.Do == deregister) && (a.gone || r.Status == a.status); a.synced && a.gone {
@@ -94,7 +94,7 @@ func (a *agent) continueLock(r request, e *reply, out *engine.Out) {
 	switch {
 	case has && (e.Error != "" || e.Holder != a.ID):
 		if e.Error != "" {
-			out.Note("% treats lock \"%\" as lost, because its blocking query failed: %.", a.ID, lock, errorText(e.Error))
+			out.Note("% treats lock \"%\" as lost, because its blocking query failed: %.", a.ID, lock, e.Error)
 		} else {
 			out.Note("% learns that it has lost lock \"%\".", a.ID, lock)
 		}

@@ -25,13 +25,10 @@ type operation struct {
 // retry is the request timeout of clients and projections.
 type retry struct{}
 
-// diskRestarts is the disk key of a client's restart count, which keeps event IDs unique.
-const diskRestarts = "lives"
-
 func (c *client) Step(in engine.Input, out *engine.Out) {
 	switch e := in.Event.(type) {
 	case engine.Start:
-		c.restarts = lives.Restarts(e, diskRestarts, out)
+		c.restarts = lives.Restarts(e, out)
 	case Deposit, Withdraw, Correct, Balance:
 		c.count++
 		c.open = &operation{Op: in.Op, Name: Name{Client: c.ID, Life: c.restarts, N: c.count}, Command: e}

@@ -20,7 +20,7 @@ type (
 )
 
 func (Done) Text() string      { return "done" }
-func (r Refused) Text() string { return reason(r.Why) }
+func (r Refused) Text() string { return r.Why }
 
 // Refuses marks the result as a rejection.
 func (Refused) Refuses() {}
@@ -30,16 +30,3 @@ func (LeadershipLost) Text() string { return "it lost leadership, so the outcome
 
 // Unsure marks the outcome as unknown.
 func (LeadershipLost) Unsure() {}
-
-// reason returns the display text for a Refused.Why. The stored strings are part of run hashes, so they cannot change.
-func reason(why string) string {
-	switch why {
-	case "it leads already":
-		return "it is already the leader"
-	case "it is no member of the cluster":
-		return "it is not a cluster member"
-	case "another value is chosen in its slot":
-		return "another value was chosen for its slot"
-	}
-	return why
-}

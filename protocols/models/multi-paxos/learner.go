@@ -78,7 +78,7 @@ func (s *server) settle(number int, value string, out *engine.Out) {
 	case x.value == value:
 		out.Return(x.op, Done{})
 	default:
-		out.Return(x.op, Refused{"another value is chosen in its slot"})
+		out.Return(x.op, Refused{"another value was chosen for its slot"})
 	}
 	s.rememberOverwrite(number, value, out)
 	x.value, x.chosen, x.voters, x.op = value, true, 0, 0

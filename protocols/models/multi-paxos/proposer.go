@@ -30,9 +30,9 @@ func (s *server) timeout(out *engine.Out) {
 func (s *server) campaign(op engine.OpID, out *engine.Out) {
 	switch {
 	case s.status == leader:
-		s.refuse(op, "it leads already", out)
+		s.refuse(op, "it is already the leader", out)
 	case s.outside():
-		s.refuse(op, "it is no member of the cluster", out)
+		s.refuse(op, "it is not a cluster member", out)
 	default:
 		out.Note("% campaigns on command. It starts ballot % and sends Prepare.", s.ID, s.nextBallot(s.ballot))
 		out.Return(op, Done{})
@@ -42,7 +42,7 @@ func (s *server) campaign(op engine.OpID, out *engine.Out) {
 
 // refuse rejects a command.
 func (s *server) refuse(op engine.OpID, why string, out *engine.Out) {
-	out.Note("% rejects the command: %.", s.ID, reason(why))
+	out.Note("% rejects the command: %.", s.ID, why)
 	out.Return(op, Refused{why})
 }
 

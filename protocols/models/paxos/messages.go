@@ -74,7 +74,7 @@ type (
 )
 
 func (c Chosen) Text() string  { return engine.Plain(c.Value) + " is chosen" }
-func (r Refused) Text() string { return reason(r.Why) }
+func (r Refused) Text() string { return r.Why }
 
 // Refuses marks the result as a rejection.
 func (Refused) Refuses() {}
@@ -87,15 +87,4 @@ type Voted struct {
 	Ballot int
 	Value  string
 	Of     int // number of acceptors
-}
-
-// reason returns the display text for a Refused.Why. The stored strings are part of run hashes, so they cannot change.
-func reason(why string) string {
-	switch why {
-	case "it was given no value":
-		return "the value is empty"
-	case "it was added later, and has no ballots":
-		return "it joined late and cannot propose"
-	}
-	return why
 }

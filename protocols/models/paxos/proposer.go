@@ -37,12 +37,12 @@ type proposer struct {
 func (s *server) propose(op engine.OpID, value string, out *engine.Out) {
 	switch {
 	case value == "":
-		s.refuse(op, "it was given no value", out)
+		s.refuse(op, "the value is empty", out)
 	case s.chosen != "":
 		out.Note("% has already learned that % is chosen and returns it.", s.ID, s.chosen)
 		out.Return(op, Chosen{s.chosen})
 	case s.outside():
-		s.refuse(op, "it was added later, and has no ballots", out)
+		s.refuse(op, "it joined late and cannot propose", out)
 	case len(s.ops) > 0:
 		out.Note("% already has a proposal in progress. It will return whichever value is chosen.", s.ID)
 		s.ops = append(s.ops, op)
@@ -53,7 +53,7 @@ func (s *server) propose(op engine.OpID, value string, out *engine.Out) {
 }
 
 func (s *server) refuse(op engine.OpID, why string, out *engine.Out) {
-	out.Note("% rejects the command: %.", s.ID, reason(why))
+	out.Note("% rejects the command: %.", s.ID, why)
 	out.Return(op, Refused{why})
 }
 

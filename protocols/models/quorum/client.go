@@ -21,13 +21,10 @@ type client struct {
 // patience is the timer for a quorum timeout.
 type patience struct{}
 
-// diskRestarts is the disk key of a client's restart count, which keeps versions and request IDs unique.
-const diskRestarts = "lives"
-
 func (c *client) Step(in engine.Input, out *engine.Out) {
 	switch e := in.Event.(type) {
 	case engine.Start:
-		c.restarts = lives.Restarts(e, diskRestarts, out)
+		c.restarts = lives.Restarts(e, out)
 	case register.Put:
 		c.put(in, e.Value, out)
 	case register.Get:

@@ -161,7 +161,7 @@ func (n *broker) close(no int, why string, out *engine.Out) {
 	q := n.queue(c.Queue)
 	back := q.deliveries(no, c.Tag, true)
 	if why != "" {
-		out.Note("% closes %'s channel: %.", n.ID, c.To, reasonText(why))
+		out.Note("% closes %'s channel: %.", n.ID, c.To, why)
 		out.Chapter("% closes %'s channel", n.ID, c.To)
 		out.SendUnsynced(c.To, channelClose{no, why})
 	}

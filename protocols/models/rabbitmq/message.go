@@ -104,27 +104,21 @@ func (m basicNack) Text() string { return "basic.nack tag=" + m.Label() }
 func (m channelClose) Text() string {
 	text := "channel.close channel=" + strconv.Itoa(m.Channel)
 	if m.Why != "" {
-		text += ": " + reasonText(m.Why)
+		text += ": " + m.Why
 	}
 	return text
 }
 
-// Reasons for channel.close. They are sent, so they are part of the run hash and can't be reworded; reasonText displays them.
+// Reasons for channel.close.
 const (
-	missedHeartbeats = "two heartbeats are missing"
-	leaderChanged    = "another broker leads"
-	queueElsewhere   = "the queue is elsewhere"
+	missedHeartbeats = "missed heartbeats"
+	leaderChanged    = "the queue's leader changed"
+	queueElsewhere   = "the queue is on another broker"
 )
 
-// reasonText explains why a channel was closed or a message was discarded.
+// reasonText explains why a message was discarded.
 func reasonText(reason string) string {
 	switch reason {
-	case missedHeartbeats:
-		return "missed heartbeats"
-	case leaderChanged:
-		return "the queue's leader changed"
-	case queueElsewhere:
-		return "the queue is on another broker"
 	case rejected:
 		return "a consumer rejected it without requeueing"
 	case expired:

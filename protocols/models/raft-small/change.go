@@ -38,7 +38,7 @@ func (s *server) everMembers() set {
 func (s *server) reconfigure(op engine.OpID, r Reconfigure, out *engine.Out) {
 	for _, m := range r.Members {
 		if !canBeMember(m) {
-			s.refuse(op, m.String()+" is no server", out)
+			s.refuse(op, m.String()+" is not a server", out)
 			return
 		}
 	}
@@ -48,10 +48,10 @@ func (s *server) reconfigure(op engine.OpID, r Reconfigure, out *engine.Out) {
 		s.refuse(op, "it is not the leader", out)
 		return
 	case s.newestIndex() > s.commit: // C_old,new, or the C_new that a leader appends as soon as that is committed
-		s.refuse(op, "a change of membership is under way", out)
+		s.refuse(op, "a membership change is already in progress", out)
 		return
 	case c == now:
-		s.refuse(op, "these are the members", out)
+		s.refuse(op, "the cluster already has exactly these members", out)
 		return
 	case !s.Params.SwitchAtOnce:
 		c.Old = now.New

@@ -1,10 +1,6 @@
 package raftsmall
 
-import (
-	"strings"
-
-	"quorumlab/protocols/engine"
-)
+import "quorumlab/protocols/engine"
 
 // The commands of a server.
 type (
@@ -29,7 +25,7 @@ type (
 )
 
 func (Done) Text() string      { return "done" }
-func (r Refused) Text() string { return reason(r.Why) }
+func (r Refused) Text() string { return r.Why }
 
 // Refuses marks it as an answer that says no.
 func (Refused) Refuses() {}
@@ -38,24 +34,4 @@ func (Refused) Refuses() {}
 type pending struct {
 	Index, Term int
 	Op          engine.OpID
-}
-
-// reason returns the display text for a Refused.Why. The stored strings are part of run hashes, so they cannot change.
-func reason(why string) string {
-	switch why {
-	case "it leads already":
-		return "it is already the leader"
-	case "it is no member of the cluster":
-		return "it is not a cluster member"
-	case "a change of membership is under way":
-		return "a membership change is already in progress"
-	case "these are the members":
-		return "the cluster already has exactly these members"
-	case "a later leader has replaced its entry":
-		return "a later leader overwrote its entry"
-	}
-	if id, ok := strings.CutSuffix(why, " is no server"); ok {
-		return id + " is not a server"
-	}
-	return why
 }

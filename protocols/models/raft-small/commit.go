@@ -70,7 +70,7 @@ func (s *server) answer(p pending, e Entry, out *engine.Out) bool {
 	switch {
 	case p.lost(s.commit, e.Term):
 		out.Note("% fails the request: a later leader overwrote its entry % from term %.", s.ID, p.Index, p.Term)
-		out.Return(p.Op, Refused{"a later leader has replaced its entry"})
+		out.Return(p.Op, Refused{"a later leader overwrote its entry"})
 	case p.Index == s.commit && !e.Config.joint(), p.Index < s.commit && e.isConfig():
 		out.Return(p.Op, Done{})
 	default:

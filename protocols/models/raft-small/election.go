@@ -27,9 +27,9 @@ func (s *server) timeout(out *engine.Out) {
 func (s *server) campaignNow(op engine.OpID, out *engine.Out) {
 	switch {
 	case s.status == leader:
-		s.refuse(op, "it leads already", out)
+		s.refuse(op, "it is already the leader", out)
 	case s.outside():
-		s.refuse(op, "it is no member of the cluster", out)
+		s.refuse(op, "it is not a cluster member", out)
 	default:
 		out.Note("% campaigns on command. It becomes a candidate in term %.", s.ID, s.Term+1)
 		out.Return(op, Done{})

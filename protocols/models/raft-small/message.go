@@ -130,7 +130,7 @@ func (e Entry) label() string {
 	return engine.Plain(withSessionText(e.Value))
 }
 
-// withSessionText formats the session=ID word of a host engine's command with [engine.IDText]. The value itself is hashed, so it has the raw ID.
+// withSessionText formats the session=ID word of a host engine's command with [engine.IDText]. The value itself has the raw ID.
 func withSessionText(value string) string {
 	before, after, found := strings.Cut(value, " session=")
 	if !found {

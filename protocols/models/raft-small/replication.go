@@ -21,7 +21,7 @@ func (s *server) propose(op engine.OpID, p Propose, out *engine.Out) {
 
 // refuse answers a command that makes no sense now.
 func (s *server) refuse(op engine.OpID, why string, out *engine.Out) {
-	out.Note("% rejects the command: %.", s.ID, reason(why))
+	out.Note("% rejects the command: %.", s.ID, why)
 	out.Return(op, Refused{why})
 }
 

@@ -75,7 +75,7 @@ func (s *orders) rejected(j *job, by engine.NodeID, now int, out *engine.Out) {
 		s.next(j, now, out)
 		return
 	}
-	j.Why = by.String() + " refused it"
+	j.Why = by.String() + " rejected it"
 	if chosen == optCancel {
 		out.Note("% rejected %, and % compensates nothing.", by, j.Order.name(), s.ID)
 		s.end(j, cancelled, out)
@@ -109,11 +109,11 @@ func (s *orders) insist(n uint32, now int, out *engine.Out) {
 		out.Note("% gives up on the % for % after %. The step may have succeeded, so it must be compensated too.", s.ID, j.At.String(), j.Order.name(), say.Count(j.Tries, "attempt", "attempts"))
 		out.Chapter("Compensation begins")
 		remember(out, memoGaveUp, j.Order)
-		j.Why = "no word came from " + j.At.at().String()
+		j.Why = j.At.at().String() + " did not respond"
 		s.amend(j, j.At, now, out)
 	case optAbandon:
 		out.Note("% assumes that the % for % failed, and does not compensate that step.", s.ID, j.At.String(), j.Order.name())
-		j.Why = "no word came from " + j.At.at().String()
+		j.Why = j.At.at().String() + " did not respond"
 		s.amend(j, j.At-1, now, out)
 	case optContinue:
 		out.Note("% assumes that the % for % succeeded, and carries on.", s.ID, j.At.String(), j.Order.name())
@@ -175,7 +175,7 @@ func (s *orders) cancel(from engine.NodeID, op engine.OpID, now int, out *engine
 	switch {
 	case j == nil || j.Phase == cancelled:
 		out.Note("% has no order from % to cancel.", s.ID, from)
-		out.Send(from, OrderOver{op, true, "there was none"})
+		out.Send(from, OrderOver{op, true, "there is no order to cancel"})
 	case s.Params.Style == choreographed:
 		out.Note("% cannot cancel %: a choreographed saga has no orchestrator.", s.ID, j.Order.name())
 		remember(out, memoDenied, j.Order)
@@ -189,7 +189,7 @@ func (s *orders) cancel(from engine.NodeID, op engine.OpID, now int, out *engine
 		}
 		out.Note("% cancels %, so % compensates its steps.", from, j.Order.name(), s.ID)
 		remember(out, memoCanceled, j.Order)
-		j.Back, j.Why = true, from.String()+" took it back"
+		j.Back, j.Why = true, from.String()+" asked to cancel it"
 		s.amend(j, top, now, out)
 	}
 }

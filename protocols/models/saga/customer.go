@@ -75,7 +75,7 @@ func (c *customer) ask(out *engine.Out) {
 func (c *customer) over(e OrderOver, out *engine.Out) {
 	switch {
 	case c.wish == buying && e.Op == c.op && e.Cancelled:
-		out.Note("% learns that its order was canceled: %.", c.ID, reason(e.Why))
+		out.Note("% learns that its order was canceled: %.", c.ID, e.Why)
 		c.close(Cancelled{e.Why}, out)
 	case c.wish == buying && e.Op == c.op:
 		out.Note("% learns that its chair has shipped.", c.ID)
@@ -85,7 +85,7 @@ func (c *customer) over(e OrderOver, out *engine.Out) {
 		c.close(TakenBack{}, out)
 	case c.wish == cancelling && e.Op == c.last:
 		out.Note("% learns that its order cannot be canceled.", c.ID)
-		c.close(Denied{"the order stands"}, out)
+		c.close(Denied{"the order cannot be canceled"}, out)
 	default:
 		out.Aside("% ignores a late response.", c.ID)
 	}

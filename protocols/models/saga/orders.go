@@ -253,7 +253,7 @@ func (s *orders) end(j *job, p phase, out *engine.Out) {
 			out.Chapter("Order % completes", j.Order.name())
 		}
 	} else {
-		out.Note("% marks % as canceled: %.", s.ID, j.Order.name(), reason(j.Why))
+		out.Note("% marks % as canceled: %.", s.ID, j.Order.name(), j.Why)
 		out.Chapter("Order % is canceled", j.Order.name())
 	}
 	out.CancelTimer(again{j.Order.N})
@@ -274,8 +274,8 @@ func (s *orders) learn(from engine.NodeID, e Event, out *engine.Out) {
 	case e.What == OrderShipped:
 		s.end(j, done, out)
 	default:
-		if j.Why = "the money was refunded"; e.What == PaymentRefused {
-			j.Why = "the card does not take that much"
+		if j.Why = "a later step was rejected and the payment was refunded"; e.What == PaymentRefused {
+			j.Why = "the card was declined"
 		}
 		s.end(j, cancelled, out)
 	}

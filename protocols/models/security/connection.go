@@ -42,14 +42,13 @@ type serverConn struct {
 }
 
 const (
-	diskLives         = "lives"   // not the key of package lives: disk writes are hashed
 	idsPerIncarnation = 1_000_000 // size of each incarnation's ID range
 	openMax           = 12        // limit on tracked connections and similar state; the oldest are evicted
 )
 
 func (c *endpoint) start(e engine.Start, out *engine.Out) {
 	if e.Restart {
-		c.restarts = lives.Restarts(e, diskLives, out)
+		c.restarts = lives.Restarts(e, out)
 		c.lastID = c.restarts * idsPerIncarnation
 		out.Note("% restarts and has lost its connections.", c.ID)
 	}

@@ -45,7 +45,7 @@ func (s *issuer) issue(now engine.Time, e Login, l serverConn, out *engine.Out) 
 	if slices.Contains(s.revoked, e.User) || e.Password != password {
 		s.refused++
 		out.Note("% refuses to issue a token to %.", s.ID, e.User)
-		return Unauthorized{"the issuer gives no token"}
+		return Unauthorized{"the issuer denied the login"}
 	}
 	claims := Claims{User: e.User, Audience: e.Audience}
 	if s.Params.Expires > 0 {

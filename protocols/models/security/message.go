@@ -2,7 +2,6 @@ package security
 
 import (
 	"strconv"
-	"strings"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/kit/lives"
@@ -129,15 +128,10 @@ func (Forbidden) Refuses() {}
 func (NoSuchPacket) Refuses() {}
 
 // Text returns the HTTP status and the reason.
-func (r Unauthorized) Text() string { return "401 Unauthorized: " + reworded(r.Why) }
+func (r Unauthorized) Text() string { return "401 Unauthorized: " + r.Why }
 
 // Text returns the HTTP status and the reason.
-func (r Forbidden) Text() string {
-	if caller, found := strings.CutSuffix(r.Why, " is no gateway"); found {
-		return "403 Forbidden: " + caller + " is not a gateway"
-	}
-	return "403 Forbidden: " + r.Why
-}
+func (r Forbidden) Text() string { return "403 Forbidden: " + r.Why }
 
 // Text describes the result.
 func (NoSuchPacket) Text() string { return "no such packet" }

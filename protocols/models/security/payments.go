@@ -53,7 +53,7 @@ func (s *payments) pay(r *Request, l serverConn, out *engine.Out) {
 	n, user := r.Terms.N, r.Terms.User
 	switch {
 	case !is || s.Params.Nonce && n == 0:
-		s.reject(l, Unauthorized{"the request has no number"}, out)
+		s.reject(l, Unauthorized{"the request has no nonce"}, out)
 		return
 	case !s.Params.NoNonce && s.nonces[Asked{user, n}]:
 		out.Note("% has already paid %’s transfer with %, so it does not pay again.", s.ID, user, nonceText(n))

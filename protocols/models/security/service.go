@@ -50,7 +50,7 @@ func (s *service) ready(in engine.Input, out *engine.Out) (*Request, serverConn)
 	case expired:
 		if r := s.take(e.N); r.Asks != nil {
 			out.CancelTimer(checked(e))
-			s.reject(r.Line, Unauthorized{"it has expired"}, out)
+			s.reject(r.Line, Unauthorized{"the credentials have expired"}, out)
 		}
 	}
 	return nil, serverConn{}
@@ -99,19 +99,19 @@ func (s *service) check(r *Request, l serverConn) any {
 	case !s.isGateway() && p.TrustsInside:
 		return nil
 	case !s.isGateway() && p.Channel == mtls && l.Certificate.Letter() != 'g':
-		return Forbidden{say.Sprintf("%v is no gateway", l.Certificate)}
+		return Forbidden{say.Sprintf("%v is not a gateway", l.Certificate)}
 	case p.Signed && !r.Signature.By(sealed.Certificate(r.Terms.User), r.Terms):
-		return Unauthorized{say.Sprintf("%v has not signed this", r.Terms.User)}
+		return Unauthorized{say.Sprintf("the request is not signed by %v", r.Terms.User)}
 	case p.Token == noToken && s.isGateway() && p.Channel == mtls && l.Certificate != r.Terms.User:
-		return Unauthorized{say.Sprintf("the certificate is that of %v", l.Certificate)}
+		return Unauthorized{say.Sprintf("the client certificate belongs to %v", l.Certificate)}
 	case p.Token == noToken:
 		return nil
 	case !r.Token.Signature.By(sealed.Certificate(s.Of('i')[0]), *claims) || claims.User != r.Terms.User:
-		return Unauthorized{say.Sprintf("there is no token of %v", r.Terms.User)}
+		return Unauthorized{say.Sprintf("the request has no valid token for %v", r.Terms.User)}
 	case claims.Audience != audience(r.Terms.What) && !p.NoAudience:
-		return Unauthorized{"the token is for " + claims.Audience}
+		return Unauthorized{"the token’s audience is " + claims.Audience}
 	case s.isGateway() && claims.Certificate != 0 && claims.Certificate != l.Certificate:
-		return Unauthorized{say.Sprintf("the token is good with the certificate of %v only", claims.Certificate)}
+		return Unauthorized{say.Sprintf("the token is bound to %v’s certificate", claims.Certificate)}
 	}
 	return nil
 }

@@ -2,7 +2,6 @@ package sharding
 
 import (
 	"strconv"
-	"strings"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/kit/lives"
@@ -160,15 +159,6 @@ func (m Request) Label() string {
 		s += ", ASKING"
 	}
 	return s
-}
-
-// Text lists the fields, with a refusal's reason as it is displayed.
-func (m Reply) Text() string {
-	if r, ok := m.Result.(Impossible); ok {
-		m.Result = Impossible{r.reason()}
-	}
-	type plain Reply // has no Text method
-	return m.Kind() + strings.TrimPrefix(engine.TextOf(plain(m)), "plain")
 }
 
 // Label returns the value or sum.

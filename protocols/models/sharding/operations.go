@@ -67,30 +67,15 @@ func (v Value) Text() string { return "value " + valueText(v.Value) }
 func (TryAgain) Text() string { return "refused: try again" }
 
 // Text gives the reason.
-func (r Impossible) Text() string { return "refused: " + r.reason() }
+func (r Impossible) Text() string { return "refused: " + r.Why }
 
-// Values of Impossible.Why that are reworded for display. They are part of run hashes and must not change.
+// Values of Impossible.Why.
 const (
-	whyNotOneGroup = "a transfer is between two keys of a group, such as acc/ann and acc/bob"
-	whyBounded     = "with a bound keys stay where they are"
-	whyBoundary    = "a range begins there already"
-	whyHashed      = "who has which keys follows from the shards"
+	whyNotOneGroup = "it needs two different keys with the same prefix, such as acc/ann and acc/bob"
+	whyBounded     = "keys cannot be rebalanced when loads are bounded"
+	whyBoundary    = "that key is already a range boundary"
+	whyHashed      = "only ranges and slots can be moved; with this scheme, use rebalance"
 )
-
-// reason returns Why as it is displayed.
-func (r Impossible) reason() string {
-	switch r.Why {
-	case whyNotOneGroup:
-		return "it needs two different keys with the same prefix, such as acc/ann and acc/bob"
-	case whyBounded:
-		return "keys cannot be rebalanced when loads are bounded"
-	case whyBoundary:
-		return "that key is already a range boundary"
-	case whyHashed:
-		return "only ranges and slots can be moved; with this scheme, use rebalance"
-	}
-	return r.Why
-}
 
 func valueText(value string) string {
 	if value == "" {

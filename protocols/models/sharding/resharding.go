@@ -55,7 +55,7 @@ func (r *router) command(op engine.OpID, what any, out *engine.Out) {
 	}
 	next, why := r.nextMap(what)
 	if next == nil {
-		out.Note("% rejects the command: %.", r.ID, Impossible{why}.reason())
+		out.Note("% rejects the command: %.", r.ID, why)
 		out.Return(op, Impossible{why})
 		return
 	}

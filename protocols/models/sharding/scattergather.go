@@ -57,7 +57,7 @@ func (r *router) onQuestion(q Question, out *engine.Out) {
 		switch {
 		case e.From == e.To || group(e.From) == "" || group(e.From) != group(e.To):
 			result := Impossible{whyNotOneGroup}
-			out.Note("% rejects the transfer: %.", r.ID, result.reason())
+			out.Note("% rejects the transfer: %.", r.ID, result.Why)
 			out.Send(q.Name.Client, Reply{Name: q.Name, Result: result})
 			return
 		case r.Params.Transfers == atomic:

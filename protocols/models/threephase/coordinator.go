@@ -158,7 +158,7 @@ func (c *coordinator) lacksVotes(id bank.ID, out *engine.Out) {
 			out.Note("% times out waiting for % to vote on %. No participant can have committed, so it aborts.",
 				c.ID, bank.NamesOf(c.missing(&c.txs[i])), c.txs[i].Name)
 		}
-		c.abort(i, "a vote did not come in time", out)
+		c.abort(i, "the coordinator timed out waiting for a vote", out)
 	}
 }
 

@@ -37,9 +37,9 @@ func (p *participant) keeps(account string) string {
 	case h == nil:
 		return "there is no such account"
 	case by != nil:
-		return by.Tx + " has it locked"
+		return by.Tx + " holds a lock on the account"
 	case h.Amount != 0:
-		return strconv.FormatInt(h.Amount, 10) + " are on it"
+		return "the balance is " + strconv.FormatInt(h.Amount, 10) + ", not 0"
 	}
 	return ""
 }

@@ -117,7 +117,7 @@ func (c *cluster) participant(n int) *participant {
 	c.t.Helper()
 	p, ok := engine.Find[*participant](c.Global(), engine.ID('n', n))
 	if !ok {
-		c.t.Fatalf("n%d is no participant, or down", n)
+		c.t.Fatalf("n%d is not a participant, or down", n)
 	}
 	return p
 }

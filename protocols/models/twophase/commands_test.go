@@ -19,15 +19,15 @@ func TestATransferIsAnsweredWithItsOutcome(t *testing.T) {
 		{"n1 begin tx=t1 from=n2.alice to=n3.zoe amount=1", `aborted why="n3 voted no"`},
 		{"n1 begin tx=t1 from=n2.alice to=n2.ivan,n3.bob,n3.judy amount=33", "committed"},
 		{"n1 begin tx=t1 from=n2.alice to=n2.ivan,n3.bob amount=51", `aborted why="n2 voted no"`},
-		{"n1 begin tx=t1 from=n2.alice to=n4.carol amount=1", `refused why="n4 is no participant"`},
-		{"n1 begin tx=t1 from=n1.alice to=n3.bob amount=1", `refused why="n1 is no participant"`},
-		{"n1 begin tx=t1 from=c1.alice to=n3.bob amount=1", `refused why="c1 is no participant"`},
-		{"n1 begin tx=t1 from=n2.alice to=n3.bob,n3.bob amount=1", `refused why="it names n3.bob twice"`},
-		{"n1 begin tx=t1 from=n2.alice to=n2.alice amount=1", `refused why="it names n2.alice twice"`},
-		{"n1 begin tx=t1 from=n2.alice to=n3.bob", `refused why="a transaction moves an amount of at least 1"`},
-		{"n1 begin tx=t1 to=n3.bob amount=1", `refused why="a transaction moves from one account to others"`},
-		{"n1 begin tx=t1 from=n2.alice amount=1", `refused why="a transaction moves from one account to others"`},
-		{"n2 begin tx=t1 from=n2.alice to=n3.bob amount=1", `refused why="with opens=coordinator a transaction is begun at the coordinator"`},
+		{"n1 begin tx=t1 from=n2.alice to=n4.carol amount=1", `refused why="n4 is not a participant"`},
+		{"n1 begin tx=t1 from=n1.alice to=n3.bob amount=1", `refused why="n1 is not a participant"`},
+		{"n1 begin tx=t1 from=c1.alice to=n3.bob amount=1", `refused why="c1 is not a participant"`},
+		{"n1 begin tx=t1 from=n2.alice to=n3.bob,n3.bob amount=1", `refused why="the transaction lists n3.bob twice"`},
+		{"n1 begin tx=t1 from=n2.alice to=n2.alice amount=1", `refused why="the transaction lists n2.alice twice"`},
+		{"n1 begin tx=t1 from=n2.alice to=n3.bob", `refused why="the amount must be at least 1"`},
+		{"n1 begin tx=t1 to=n3.bob amount=1", `refused why="both from and to are required"`},
+		{"n1 begin tx=t1 from=n2.alice amount=1", `refused why="both from and to are required"`},
+		{"n2 begin tx=t1 from=n2.alice to=n3.bob amount=1", `refused why="with opens=coordinator a transaction must begin at the coordinator"`},
 	} {
 		x := newCluster(t, 2, nil)
 		x.do("command " + c.command)
@@ -43,11 +43,11 @@ func TestATransferThatAParticipantOpensIsAnsweredWithItsOutcome(t *testing.T) {
 	for _, c := range []struct{ command, want string }{
 		{"n2 begin tx=t1 from=n2.alice to=n3.bob amount=100", "committed"},
 		{"n3 begin tx=t1 from=n2.alice to=n3.bob amount=100", "committed"},
-		{"n2 begin tx=t1 from=n2.alice to=n3.bob amount=101", `aborted why="n2 would have to vote no"`},
-		{"n3 begin tx=t1 from=n2.alice to=n3.bob amount=101", `aborted why="not all voted yes in time"`},
-		{"n2 begin tx=t1 from=n3.bob to=n3.judy amount=1", `refused why="it keeps none of the accounts"`},
-		{"n2 begin tx=t1 from=n2.alice to=n9.bob amount=1", `refused why="n9 is no participant"`},
-		{"n1 begin tx=t1 from=n2.alice to=n3.bob amount=1", `refused why="with opens=participant a transaction is begun at one of its participants"`},
+		{"n2 begin tx=t1 from=n2.alice to=n3.bob amount=101", `aborted why="n2 cannot prepare the transaction"`},
+		{"n3 begin tx=t1 from=n2.alice to=n3.bob amount=101", `aborted why="not every participant voted yes in time"`},
+		{"n2 begin tx=t1 from=n3.bob to=n3.judy amount=1", `refused why="this participant stores none of the accounts"`},
+		{"n2 begin tx=t1 from=n2.alice to=n9.bob amount=1", `refused why="n9 is not a participant"`},
+		{"n1 begin tx=t1 from=n2.alice to=n3.bob amount=1", `refused why="with opens=participant a transaction must begin at one of its participants"`},
 	} {
 		x := newCluster(t, 2, byVote)
 		x.do("command " + c.command)
@@ -112,7 +112,7 @@ func TestAClientReadsWhatIsSettled(t *testing.T) {
 	c := newCluster(t, 2, nil)
 	c.do("command c1 read account=n2.alice", "command c2 read account=n3.zoe", "command c3 read account=n1.bob")
 	c.run(engine.Second)
-	if got, want := c.answers(), `balance account=n2.alice amount=100, refused why="there is no account n3.zoe", refused why="n1 is no participant"`; got != want {
+	if got, want := c.answers(), `balance account=n2.alice amount=100, refused why="there is no account n3.zoe", refused why="n1 is not a participant"`; got != want {
 		t.Errorf("answered with %s, not %s", got, want)
 	}
 }
@@ -210,7 +210,7 @@ func TestAnAccountIsClosedWhenItIsEmptyAndNoTransactionMayStillChangeIt(t *testi
 	for _, c := range []struct {
 		before, close, want string
 	}{
-		{"", "bob", `refused why="100 are on it"`},
+		{"", "bob", `refused why="the balance is 100, not 0"`},
 		{"", "zoe", `refused why="there is no such account"`},
 		{"n1 begin tx=t1 from=n3.bob to=n2.alice amount=100", "bob", "committed, closed"},
 	} {
@@ -231,7 +231,7 @@ func TestAnAccountIsClosedWhenItIsEmptyAndNoTransactionMayStillChangeIt(t *testi
 	x.do("command n1 begin tx=t2 from=n2.alice to=n3.bob amount=1", "hold from=n1 kind=Commit")
 	x.until("prepared n3")
 	x.do("command n3 close account=bob")
-	if got := x.answers(); !strings.Contains(got, `refused why="t2 has it locked"`) {
+	if got := x.answers(); !strings.Contains(got, `refused why="t2 holds a lock on the account"`) {
 		t.Errorf("while t2 is in doubt: answered with %s", got)
 	}
 }

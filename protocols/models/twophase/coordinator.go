@@ -99,7 +99,7 @@ func (c *coordinator) nextID() bank.ID { return bank.ID{By: c.ID, Life: c.life, 
 func (c *coordinator) begin(op engine.OpID, e bank.Begin, out *engine.Out) {
 	why := e.Refusal(c.Members)
 	if why == "" && c.Params.Opens == byParticipant {
-		why = "with opens=participant a transaction is begun at one of its participants"
+		why = "with opens=participant a transaction must begin at one of its participants"
 	}
 	if why != "" {
 		out.Note("% rejects the transaction: %.", c.ID, bank.Refused{Why: why}.Text())

@@ -115,7 +115,7 @@ func (c *coordinator) lacksVotes(id bank.ID, out *engine.Out) {
 	default:
 		out.Chapter("The vote times out")
 		out.Note("% times out waiting for % to vote on %. It has not decided yet, so it aborts.", c.ID, silent, t.Name)
-		c.abort(i, 0, "a vote did not come in time", out)
+		c.abort(i, 0, "the coordinator timed out waiting for a vote", out)
 	}
 }
 

@@ -41,7 +41,7 @@ func TestADiskThatCannotBeIsRefused(t *testing.T) {
 func TestAParticipantThatIsAddedLaterTakesPartInTransactionsOfALaterLifeOfTheCoordinator(t *testing.T) {
 	c := newCluster(t, 2, nil)
 	c.do("add participant", "command n1 begin from=n2.alice to=n4.carol amount=1")
-	if got := c.answers(); got != `refused why="n4 is no participant"` {
+	if got := c.answers(); got != `refused why="n4 is not a participant"` {
 		t.Errorf("answered with %s", got)
 	}
 	c.do("crash n1", "restart n1", "command n1 begin from=n2.alice to=n4.carol amount=1")

@@ -85,7 +85,7 @@ func (p *participant) settle(i int, r bank.Record, out *engine.Out) {
 	case op != 0 && r.Kind == bank.Committing:
 		out.Return(op, bank.Committed{})
 	case op != 0:
-		out.Return(op, bank.Aborted{Why: "not all voted yes in time"})
+		out.Return(op, bank.Aborted{Why: "not every participant voted yes in time"})
 	}
 	p.AnswerReaders(out)
 }

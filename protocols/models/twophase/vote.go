@@ -12,9 +12,9 @@ func (p *participant) begin(op engine.OpID, e bank.Begin, out *engine.Out) {
 	switch {
 	case why != "":
 	case p.Params.Opens != byParticipant:
-		why = "with opens=coordinator a transaction is begun at the coordinator"
+		why = "with opens=coordinator a transaction must begin at the coordinator"
 	case !p.takesPart(moves):
-		why = "it keeps none of the accounts"
+		why = "this participant stores none of the accounts"
 	}
 	if why != "" {
 		out.Note("% rejects the transaction: %.", p.ID, bank.Refused{Why: why}.Text())
@@ -23,7 +23,7 @@ func (p *participant) begin(op engine.OpID, e bank.Begin, out *engine.Out) {
 	}
 	name := e.Name(p.Opened + 1)
 	if !p.CanCommit(name, moves, out) {
-		out.Return(op, bank.Aborted{Why: p.ID.String() + " would have to vote no"})
+		out.Return(op, bank.Aborted{Why: p.ID.String() + " cannot prepare the transaction"})
 		return
 	}
 	id := bank.ID{By: p.ID, Life: p.life, N: p.Opened + 1}

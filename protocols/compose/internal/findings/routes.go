@@ -121,7 +121,7 @@ func (r *Run) refusal(q *request) Finding {
 	case why == "":
 		why = "a condition in its handler says so"
 	}
-	return Finding{q.Op, q.id() + " was refused: " + machine.Reworded(why), step.Part}
+	return Finding{q.Op, q.id() + " was refused: " + why, step.Part}
 }
 
 // metOrphan reports whether a request was refused a key that only failed requests have taken, such as a lock that one left behind when

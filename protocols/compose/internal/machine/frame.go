@@ -4,20 +4,14 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
-	"strings"
 
 	"quorumlab/protocols/compose/internal/design"
 	"quorumlab/protocols/compose/internal/plan"
 	"quorumlab/protocols/engine"
 )
 
-// saysFail is the failure of a fail statement without a reason. It travels in messages, so released runs' hashes depend on its text.
-const saysFail = "its handler says fail"
-
-// Reworded returns a text that may contain a failure, as it is shown to the reader.
-func Reworded(text string) string {
-	return strings.ReplaceAll(text, saysFail, "the handler returned an error")
-}
+// saysFail is the failure of a fail statement without a reason.
+const saysFail = "the handler returned an error"
 
 // A frame is a statement in progress. Functions that take a frame's ID do nothing if it has finished or been canceled.
 type frame struct {

@@ -11,7 +11,7 @@ func TestAFailWithAReasonIsARejectionUnlessAnAttemptIsInDoubt(t *testing.T) {
 	for body, want := range map[string]any{
 		"ask api limited":                compose.Refused{ID: "o1", Reason: "429 Too Many Requests"},
 		"retry 2\n      ask api limited": compose.Refused{ID: "o1", Reason: "429 Too Many Requests"},
-		"ask api broken":                 compose.Failed{ID: "o1", Reason: "its handler says fail"},
+		"ask api broken":                 compose.Failed{ID: "o1", Reason: "the handler returned an error"},
 		"try\n      ask api broken\n    else\n      ask api limited": compose.Failed{ID: "o1", Reason: "429 Too Many Requests"},
 	} {
 		s, err := scenario.Parse(`system seed=1 latency=1ms

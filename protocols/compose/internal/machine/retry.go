@@ -36,7 +36,7 @@ func (p *Process) retry(id int, step *plan.Step, failure string, out *engine.Out
 	if policy.Backoff > 0 { // full jitter
 		pause += out.Draw(engine.Between(0, min(policy.Backoff<<min(f.Count-1, 20), policy.MaxBackoff)))
 	}
-	out.Aside("% will retry % in %: %.", p.machine.ID, request, pause, Reworded(failure))
+	out.Aside("% will retry % in %: %.", p.machine.ID, request, pause, failure)
 	p.Counts.Retries++
 	p.reportTask(Retried, p.tasks[f.Task], failure)
 	f.Next = 0

@@ -156,7 +156,7 @@ func (p *Process) end(id int, failure string, out *engine.Out) {
 		p.Counts.Succeeded++
 	default:
 		p.Counts.Failed++
-		out.Aside("% fails to handle %: %.", p.machine.ID, t.Vars.ID, Reworded(failure))
+		out.Aside("% fails to handle %: %.", p.machine.ID, t.Vars.ID, failure)
 	}
 	if failure != "" && t.Timer != nil {
 		out.SetTimer(redeliver{id}, redeliveryPause)
