@@ -8,7 +8,6 @@ import (
 
 	"quorumlab/protocols/compose/internal/design"
 	"quorumlab/protocols/compose/internal/machine"
-	"quorumlab/protocols/compose/internal/parts"
 	"quorumlab/protocols/compose/internal/plan"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
