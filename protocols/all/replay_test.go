@@ -6,6 +6,7 @@ import (
 	"sync"
 	"testing"
 
+	"quorumlab/protocols/enginetest/fingerprint"
 	"quorumlab/protocols/scenario"
 )
 
@@ -44,7 +45,7 @@ func replayOf(text string) replay {
 	if err != nil {
 		return refused(err)
 	}
-	r := replay{behavior{fingerprint(res), unmetIn(res)}, res.Hash()}
+	r := replay{behavior{fingerprint.Of(res), unmetIn(res)}, res.Hash()}
 	replays.Store(key, r)
 	return r
 }

@@ -1,25 +1,25 @@
 package recorded
 
 import (
-	"fmt"
 	"os"
 	"regexp"
 	"testing"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/enginetest/fingerprint"
 	"quorumlab/protocols/internal/recording"
 )
 
 var comment = regexp.MustCompile(` # .*`)
 
-// Each file is a failure as that release saved it. The hash is what its `quorumlab run FILE --hash` printed.
+// Each file is a failure as that release saved it. The fingerprint is that of its run in that release.
 func TestEachReleasesRecordingOpensWhole(t *testing.T) {
 	for _, want := range []struct {
-		file, hash string
-		verdict    engine.Verdict
+		file, events string
+		verdict      engine.Verdict
 	}{
-		{"testdata/released-e46bd3e.txt", "f7c3e755700459f0", engine.Broken},
-		{"testdata/released-f248c87.txt", "df61d6c5d9e3175f", engine.Broken},
+		{"testdata/released-e46bd3e.txt", "47:7951f338", engine.Broken},
+		{"testdata/released-f248c87.txt", "25:957f3e81", engine.Broken},
 	} {
 		t.Run(want.file, func(t *testing.T) {
 			data, err := os.ReadFile(want.file)
@@ -31,13 +31,13 @@ func TestEachReleasesRecordingOpensWhole(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			printed := parsed.String() // the hash leaves out logs and fields
+			printed := parsed.String() // the fingerprint leaves out logs and fields
 			if comment.ReplaceAllString(printed, "") != comment.ReplaceAllString(text, "") {
 				t.Errorf("it was read as:\n%s", printed)
 			}
 			result := play(t, text)
-			if got := fmt.Sprintf("%016x", result.Hash()); got != want.hash {
-				t.Errorf("got the hash %s, want %s", got, want.hash)
+			if got := fingerprint.Of(result); got != want.events {
+				t.Errorf("got the events %s, want %s", got, want.events)
 			}
 			if got := result.Main().Recording().Head().Protocol().Recorded.Verdict; got != want.verdict {
 				t.Errorf("got the verdict %v, want %v", got, want.verdict)

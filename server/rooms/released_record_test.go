@@ -39,11 +39,9 @@ func recordRelease(t *testing.T, binary, folder string) {
 	r.collectHomework(room)
 	r.teachClass()
 	r.contents.Written = r.serverTime()
-	hash, err := exec.Command(binary, "room", "join", r.contents.Student.Code, "--until", "1s", "--hash", "--server", url).Output()
-	if err != nil {
-		t.Fatalf("asking the release for the room's hash: %v", err)
-	}
-	r.contents.Hash = strings.TrimSpace(string(hash))
+	c := r.enterAs(hello(r.contents.Student))
+	c.has(len(r.contents.Log))
+	r.contents.Events = firstSecond(t, c.room) // this checkout is the release's
 	stop()
 
 	contents, err := json.MarshalIndent(r.contents, "", "\t")

@@ -12,6 +12,8 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/protocols/enginetest/fingerprint"
+	"quorumlab/protocols/play/roomlog"
 	"quorumlab/server/internal/storage/retention"
 	"quorumlab/server/rooms/wire"
 )
@@ -27,7 +29,7 @@ type releasedContents struct {
 	Written   time.Time         `json:"written"` // by the server's clock
 	Student   wire.Pass         `json:"student"`
 	Log       []json.RawMessage `json:"log"`
-	Hash      string            `json:"hash"` // of the branch shown, after its first second
+	Events    string            `json:"events"` // the fingerprint of the branch shown, after its first second
 	Exchanges []exchange        `json:"exchanges"`
 }
 
@@ -161,8 +163,15 @@ func (s *site) rejoin(want releasedContents) {
 				s.t.Errorf("entry %d: got %s, want %s", i+1, c.log[i], jsonOf(entry))
 			}
 		}
-		if _, hash := ran(s.t, c.room); fmt.Sprintf("%016x", hash) != want.Hash {
-			s.t.Errorf("the run has the hash %016x, want %s", hash, want.Hash)
+		if got := firstSecond(s.t, c.room); got != want.Events {
+			s.t.Errorf("the run has the events %s, want %s", got, want.Events)
 		}
 	}
+}
+
+// firstSecond returns the fingerprint of a room's run, computed with this build's engines.
+func firstSecond(t testing.TB, r *roomlog.Room) string {
+	t.Helper()
+	run, _ := ran(t, r)
+	return fingerprint.OfBranch(run.Recording())
 }
