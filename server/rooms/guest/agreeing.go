@@ -81,11 +81,12 @@ func hashAt(run *roomlog.Run, branch int, k sim.EventID) (wire.Hash, error) {
 	return wire.Hash{M: "hash", B: branch, Ev: int64(k), A: act, X: fmt.Sprintf("%016x", x)}, err
 }
 
-// compared sends a hash, unless it was the last that was sent.
+// compared sends a hash, unless it was the last that was sent. Another build has other hashes even for the same events, so one of
+// this build would only make the server tell the room's browsers that they are out of sync.
 func (g *Guest) compared(h wire.Hash) {
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	if h != g.hash {
+	if h != g.hash && !g.otherBuild {
 		g.hash = h
 		g.send(h)
 	}

@@ -57,6 +57,8 @@ type Guest struct {
 	beside  [][]byte      // frames that are no deeds
 	news    chan struct{} // closed when something above has changed
 	err     error
+
+	otherBuild bool // the room runs another build's engines than Protocol's
 }
 
 // Enter begins to follow a room, and returns at once.

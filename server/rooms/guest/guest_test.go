@@ -28,10 +28,14 @@ import (
 const sample = "cluster mutex nodes=3\nload n1,n2,n3 acquire every=50ms\n"
 
 // serve runs a server of rooms at an address, whose logs are in dir, until the function that it returns ends it.
-func serve(t *testing.T, dir, addr string) (url string, end func()) {
+func serve(t *testing.T, dir, addr string, changes ...func(*rooms.Config)) (url string, end func()) {
 	t.Helper()
 	log := slog.New(slog.NewTextHandler(t.Output(), &slog.HandlerOptions{Level: slog.LevelWarn}))
-	h := rooms.New(rooms.Config{Journal: journal.Config{Dir: dir, Log: log}, Protocol: all.Protocol, Log: log})
+	c := rooms.Config{Journal: journal.Config{Dir: dir, Log: log}, Protocol: all.Protocol, Log: log}
+	for _, change := range changes {
+		change(&c)
+	}
+	h := rooms.New(c)
 	mux := http.NewServeMux()
 	h.Route(mux)
 	l, err := net.Listen("tcp", addr)
@@ -216,6 +220,28 @@ func TestARunThatIsNotTheOthersIsComputedAnewAndThatIsTold(t *testing.T) {
 		t.Fatal(err)
 	}
 	seesApart(t, url, pass.Code, 2)
+}
+
+// namedEngines is a build that has no files.
+type namedEngines struct{ rooms.Engines }
+
+func (namedEngines) Build() string         { return "ours" }
+func (namedEngines) Bridge() int           { return 1 }
+func (namedEngines) Pack() ([]byte, error) { return []byte("engines"), nil }
+
+func TestOnlyAGuestOfTheRoomsBuildSendsHashes(t *testing.T) {
+	t.Parallel()
+	url, _ := serve(t, t.TempDir(), "127.0.0.1:0", func(c *rooms.Config) { c.Engines = namedEngines{} })
+	for build, sends := range map[string]bool{"ours": true, "another": false} {
+		g := enter(t, Config{Servers: []string{url}, Pass: opened(t, url), Build: build})
+		must(t, g, "crash n2")
+		if err := g.compare(); err != nil {
+			t.Fatal(err)
+		}
+		if sent := g.hash != (wire.Hash{}); sent != sends {
+			t.Errorf("the guest of the build %q has sent a hash: %v", build, sent)
+		}
+	}
 }
 
 // seesApart waits until a new screen is told that somebody has another run than the others.

@@ -134,8 +134,9 @@ func (g *Guest) heed(c *connection, text []byte) (bye wire.Bye, err error) {
 }
 
 func (g *Guest) welcomed(c *connection, w wire.Welcome) {
-	if g.Say != nil && w.Build != g.Build && w.Build != "" && g.Build != "" {
-		g.Say("This room uses a different engine build from this program, so run hashes may differ.")
+	g.otherBuild = w.Build != g.Build && w.Build != "" && g.Build != ""
+	if g.Say != nil && g.otherBuild {
+		g.Say("This room uses a different engine build from this program, so its run may differ here. Hashes are not compared.")
 	}
 	if g.Say != nil && g.conn != nil {
 		g.Say("Reconnected.")
