@@ -19,8 +19,8 @@ const (
 	linkBytes  = 1 << 30
 )
 
-// replayLink runs a share link's scenario up to the linked event and compares the hashes. It uses no network, because the link
-// contains the whole scenario.
+// replayLink runs a share link's scenario up to the linked event and compares the run with the link. It uses no network,
+// because the link contains the whole scenario.
 func (m *Main) replayLink(url string, o runOptions) int {
 	l, err := link.Parse(url)
 	if err != nil {
@@ -44,7 +44,10 @@ func (m *Main) replayLink(url string, o runOptions) int {
 	if err != nil {
 		return m.Fail("run", err)
 	}
-	if !at.Same {
+	if !at.Same && at.Maker != at.Build && (o.exports() || o.hash) { // these formats have no place for the verdict
+		fmt.Fprintln(m.Stderr, at.verdict())
+	}
+	if !at.Same && at.Maker == at.Build {
 		m.reportError("share link", fmt.Errorf("replay differs: the link has hash %s at event %d, but this run has %s at event %d", at.Made, l.Event, at.Hash, at.Event))
 		return ExitError
 	}
@@ -109,11 +112,28 @@ func linkResultOf(r *scenario.Runner, l *link.Link, build string) (*linkResult, 
 	if err != nil {
 		return nil, err
 	}
+	same := w.Count() == l.Event && w.Hash() == l.Hash
+	if !same && l.Build != build { // another build's hash differs even if only an encoding does
+		same = hasMoment(r.Recording(), l)
+	}
 	return &linkResult{
 		Scenario: l.Scenario, Branch: l.Branch, Event: w.Count(), Time: l.Time.String(),
-		Hash: hashText(w.Hash()), Made: hashText(l.Hash), Same: w.Count() == l.Event && w.Hash() == l.Hash,
+		Hash: hashText(w.Hash()), Made: hashText(l.Hash), Same: same,
 		Build: build, Maker: l.Build, Output: r.Story(w.Count()),
 	}, nil
+}
+
+// hasMoment reports whether a run has the linked event at the link's time. A link has the playhead's time, which lies between that
+// event and the next. The page applies the same rule.
+func hasMoment(r *sim.Recording, l *link.Link) bool {
+	trace := r.Trace()
+	if trace.Len() == int(l.Event) {
+		r.Next(l.Time - 1)
+	}
+	if trace.Len() < int(l.Event) || l.Event > 0 && trace.Event(l.Event).At > l.Time {
+		return false
+	}
+	return trace.Len() == int(l.Event) || trace.Event(l.Event+1).At >= l.Time
 }
 
 func (m *Main) printLinkResult(at *linkResult, o runOptions) error {
@@ -136,8 +156,11 @@ func (m *Main) printLinkResult(at *linkResult, o runOptions) error {
 // verdict says whether the replay matches the link.
 func (at *linkResult) verdict() string {
 	what := "ok  the replay matches the link"
-	if !at.Same {
+	switch {
+	case !at.Same && at.Maker == at.Build:
 		what = "FAILED  the replay differs: the link's hash is " + at.Made
+	case !at.Same:
+		what = "note  the run differs: the linked event is missing or has another time"
 	}
 	if at.Maker != at.Build && at.Build != "" {
 		what += "; the link is from a different build (" + at.Maker + ", this is " + at.Build + ")"

@@ -2,10 +2,14 @@ package cli
 
 import (
 	"encoding/json"
+	"fmt"
 	"strings"
 	"testing"
 
+	"quorumlab/protocols/engine"
 	"quorumlab/protocols/play/link"
+	"quorumlab/protocols/scenario"
+	"quorumlab/protocols/sim"
 )
 
 const linked = `cluster mutex nodes=3 seed=1
@@ -62,6 +66,44 @@ func TestALinkIsReplayedToItsEventAndItsHashIsCompared(t *testing.T) {
 		code, stdout, stderr := runLink(t, c.change)
 		if code != c.code || !strings.Contains(stdout, c.prints) || !strings.Contains(stderr, c.says) || c.says == "" && stderr != "" {
 			t.Errorf("%s: got %d\n%s\n%s\nwant %d, %q, %q", name, code, stdout, stderr, c.code, c.prints, c.says)
+		}
+	}
+}
+
+func TestALinkFromAnotherBuildDiffersOnlyIfItsEventIsMissingOrHasAnotherTime(t *testing.T) {
+	script, err := scenario.Parse(linked, newTestMain(nil, nil, nil).lookup)
+	if err != nil {
+		t.Fatal(err)
+	}
+	res, err := scenario.Run(script)
+	if err != nil {
+		t.Fatal(err)
+	}
+	trace := res.Branches[1].Recording().Trace()
+	last := sim.EventID(trace.Len())
+	before, at := trace.Event(last-1).At, trace.Event(last).At
+	for name, c := range map[string]struct {
+		event sim.EventID
+		time  engine.Time
+		same  bool
+	}{
+		"at the event":           {last, at, true},
+		"after the last event":   {last, at + 500_000, true},
+		"between two events":     {last - 1, (before + at) / 2, true},
+		"the event is later":     {last, at - 1, false},
+		"the next is earlier":    {last - 1, at + 1, false},
+		"the event is not there": {last + 1, at, false},
+	} {
+		change := func(l *link.Link) { l.Build, l.Hash, l.Event, l.Time = "0123456789abcdef", 1, c.event, c.time }
+		code, stdout, stderr := runLink(t, change)
+		if code != 0 || stderr != "" || strings.Contains(stdout, "note  the run differs") == c.same {
+			t.Errorf("%s: got %d\n%s\n%s", name, code, stdout, stderr)
+		}
+		if code, stdout, _ = runLink(t, change, "--format", "json"); code != 0 || !strings.Contains(stdout, fmt.Sprintf(`"same": %v`, c.same)) {
+			t.Errorf("%s: got %d\n%s", name, code, stdout)
+		}
+		if code, _, stderr = runLink(t, change, "--format", "csv"); code != 0 || strings.Contains(stderr, "the run differs") == c.same {
+			t.Errorf("%s: the export gave %d, %q", name, code, stderr)
 		}
 	}
 }

@@ -12,6 +12,9 @@
 //	cluster raft nodes=5 seed=4   the scenario, with all that was done by hand
 //	…
 //
+// The hash is compared only in the build that made the link. Another build checks that the time still lies between that event and the
+// next.
+//
 // One line each, in this order, then an empty line, then the scenario to the last byte. The page does the same
 // (web/src/features/share/link.ts), and testdata/links.json holds both to one format. A fragment of another version is refused: a number
 // is given up only when an old reader would misread it. What programs do to a link on its way (a # that became %23, the end of

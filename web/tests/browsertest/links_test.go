@@ -178,19 +178,24 @@ func made(t *testing.T, change func(*link.Link)) string {
 
 func TestALinkOfAnotherBuildSaysWhetherItIsTheSameRun(t *testing.T) {
 	t.Parallel()
-	p := figure(t, "/play/mutex/contention"+made(t, func(l *link.Link) { l.Hash = 1 }), desktop)
-	p.until("another run is said to be one", `/created by a different build/.test($('.notice').innerText) && /The run diverges/.test($('.notice').innerText)`)
+	for name, change := range map[string]func(*link.Link){
+		"is missing":   func(l *link.Link) { l.Event, l.Time = 1000, 1_000_000 },
+		"comes later":  func(l *link.Link) { l.Event = 6 },
+		"came earlier": func(l *link.Link) { l.Time = 900_000 },
+	} {
+		p := figure(t, "/play/mutex/contention"+made(t, change), desktop)
+		p.until("the run differs if the event "+name, `/another version of Quorumlab. Its scenario runs differently/.test($('.notice').innerText)`)
+	}
+	p := figure(t, "/play/mutex/contention"+made(t, func(l *link.Link) { l.Hash, l.Time = 1, 1 }), desktop)
 	p.must("it is at the link's event", `shown() === 5`)
-	hash := get[string](p, `/is ([0-9a-f]{8}) instead of 00000000/.exec($('.notice').innerText)[1]`)
+	p.must("with only another hash, nothing is said", `$('.notice').hidden`)
 
-	// The whole hash is in the link that is made there.
+	// This build and its hash are in the link that is made there.
 	p.run(`await lab.linkToMoment()`)
 	l, err := link.Parse(get[string](p, `location.href`))
-	if err != nil || !strings.HasPrefix(strconv.FormatUint(l.Hash, 16), strings.TrimLeft(hash, "0")) {
-		t.Fatalf("the link made there says %+v, %v; want a hash that begins with %s", l, err, hash)
+	if err != nil {
+		t.Fatal(err)
 	}
-	p = figure(t, "/play/mutex/contention"+made(t, func(same *link.Link) { same.Hash = l.Hash }), desktop)
-	p.until("the same run is said to be one", `/different build/.test($('.notice').innerText) && /The run is identical/.test($('.notice').innerText)`)
 	p = figure(t, "/play/mutex/contention"+made(t, func(same *link.Link) { same.Hash, same.Build = l.Hash, l.Build }), desktop)
 	p.must("of the same build, nothing is said", `$('.notice').hidden`)
 	p = figure(t, "/play/mutex/contention"+made(t, func(same *link.Link) { same.Build = l.Build }), desktop)

@@ -262,7 +262,7 @@ export class FigureOverlays implements Overlays {
 
   // ---- links
 
-  /** Opens a moment link, and reports whether the replay matches the original run. */
+  /** Opens a moment link, and says so if the replay differs from the original run. */
   async visit(fragment: string): Promise<void> {
     const { host } = this, { notice } = host, link = await linking.read(fragment);
     if (typeof link === "string") {
@@ -272,9 +272,8 @@ export class FigureOverlays implements Overlays {
     }
     try {
       const opened = await host.opener.put(link.text, link.scenario !== host.options.scenario, (session) => linking.arrive(session, link, () => host.opener.playerOf(session)));
-      const verdict = opened && linking.verdict(link, opened.player, opened.frame);
-      if (verdict?.same) notice.brief(verdict.text, false);
-      else if (verdict) notice.here(opened?.player.k, verdict.text, true, { label: Words.editTheScenario, go: () => host.scenario() });
+      const difference = opened && linking.difference(link, opened.player, opened.frame);
+      if (difference) notice.here(opened.player.k, difference, true, { label: Words.editTheScenario, go: () => host.scenario() });
     } catch (e) {
       if (!(e instanceof Refused)) {
         host.failed(e as Error);

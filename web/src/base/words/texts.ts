@@ -27,6 +27,7 @@ export enum Words {
   cantCompress = "This browser can’t compress a link.",
   runTooLong = "This run is too long for a link.",
   otherVersion = "This link was created by a different version of this site.",
+  otherRun = "This link is from another version of Quorumlab. Its scenario runs differently here, so you may not see what the sender saw.",
   linkTooLong = "This link exceeds the maximum length.",
   cantDecompress = "This browser can’t read a compressed link.",
   notWhole = "This link is incomplete or damaged.",
@@ -44,8 +45,5 @@ export const tooLarge = (size: Put): string => `That file is too large. The limi
 export const recordingTooLarge = (size: Put): string => `That recording is too large. The limit is ${size} MiB.`;
 export const excerpt = (first: Put, last: Put, total: Put): string => `This text is too long to edit here. Showing lines ${first}–${last} of ${total}.`;
 export const onLine = (line: Put): string => `Line ${line}: `;
-export const otherBuild = (its: Put, ours: Put): string => `This link was created by a different build of Quorumlab (${its}; this is ${ours}).`;
-export const sameRun = (other: Put, event: Put): string => `${other} The run is identical: the trace hash matches at event ${event}.`;
-export const otherRun = (other: Put, event: Put, hashes: Put): string => `${other} The run diverges in this build: the trace hash at event ${event} is ${hashes}.`;
 export const notAsMade = (event: Put, hashes: Put): string => `This link was modified: the trace hash at event ${event} is ${hashes}. Showing the scenario it contains.`;
 export const hashes = (is: Put, was: Put): string => `${is} instead of ${was}`;

@@ -60,25 +60,19 @@ export async function arrive(session: Session, link: Link, player: () => Player)
   return p;
 }
 
-/** Whether the replay matches the link's run, and a message for the reader. */
-export interface Verdict {
-  same: boolean;
-  text: string;
+/** A message for the reader if the replay differs from the link's run. */
+export function difference(link: Link, { session }: Player, frame: Frame): string | undefined {
+  const onBranch = session.branch === link.branch;
+  if (onBranch && frame.event === link.event && frame.hash === link.hash) return undefined;
+  if (link.build === digits(session.engine.build)) return Say.notAsMade(link.event, Say.hashes(frame.hash.slice(0, 8), link.hash.slice(0, 8)));
+  // Another build's hash differs even if only an encoding does.
+  return onBranch && hasMoment(session, link) ? undefined : Words.otherRun;
 }
 
-/** Compares the replayed moment with the one that the link recorded; undefined if both the run and the build match. */
-export function verdict(link: Link, { session }: Player, frame: Frame): Verdict | undefined {
-  const build = digits(session.engine.build), same = session.branch === link.branch && frame.event === link.event && frame.hash === link.hash;
-  const other = Say.otherBuild(link.build.slice(0, 8), build.slice(0, 8));
-  if (link.build !== build) {
-    return same
-      ? { same, text: Say.sameRun(other, link.event) }
-      : { same, text: Say.otherRun(other, link.event, shortHashes(frame, link)) };
-  }
-  return same ? undefined : { same, text: Say.notAsMade(link.event, shortHashes(frame, link)) };
+/** Whether the run has the linked event at the link's time. That is the playhead's, which lies between the event and the next. */
+function hasMoment({ run }: Session, { event, time }: Link): boolean {
+  return event <= run.count && run.timeOf(event) <= time && (event === run.count || run.timeOf(event + 1) >= time);
 }
-
-const shortHashes = (frame: Frame, link: Link): string => Say.hashes(frame.hash.slice(0, 8), link.hash.slice(0, 8));
 
 /**
  * Builds a link and tries to copy it to the clipboard. suffix: the URL suffix for the moment. page: the playground page to link to ("" for
