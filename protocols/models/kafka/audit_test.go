@@ -98,7 +98,7 @@ func TestAuditCountsLostAndDuplicatedRecords(t *testing.T) {
 			restart n1
 			run 15s
 			expect lost-writes = 1`,
-		"a skipped record stays lost while the coordinator is down": `cluster kafka broker=1 consumer=1 commit=before work=1h auto-offset-reset=earliest seed=1
+		"a skipped record stays lost while the coordinator is down": `cluster kafka broker=1 consumer=1 offsets-replication=1 commit=before work=1h auto-offset-reset=earliest seed=1
 			command c1 send m1
 			run 5s
 			expect still-waiting = 1

@@ -55,7 +55,7 @@ func (n *controller) createOffsetsTopic(out *engine.Out) {
 	case m.Commits.PartitionEpoch == 0 && len(m.Live) < n.Params.OffsetsReplication:
 		out.Aside("% can't create __consumer_offsets: its replication factor is %, and the number of running brokers is %.",
 			n.ID, n.Params.OffsetsReplication, len(m.Live))
-	case m.Commits.PartitionEpoch == 0 && len(m.Live) > 0:
+	case m.Commits.PartitionEpoch == 0:
 		m.Commits = n.Params.offsetsTopic(m.Live)
 		n.publishMetadata(out)
 	case m.Offset == 1: // the first consumer was added while the controller was down

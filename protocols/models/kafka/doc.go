@@ -51,8 +51,8 @@
 //
 // # Configuration
 //
-// Parameters accept Kafka's configuration keys as aliases. They have the defaults of Kafka 4.0, except that replication is 3 instead of 1,
-// and that __consumer_offsets has the topic's replication factor unless offsets.topic.replication.factor is set.
+// Parameters accept Kafka's configuration keys as aliases. They have the defaults of Kafka 4.0, except that replication is 3 instead of 1.
+// As in Kafka, consumers in a cluster of fewer than three brokers need a lower offsets.topic.replication.factor.
 // Eligible leader replicas are disabled in 4.0 and enabled in new clusters since 4.1; set elr=true to match.
 //
 // # Simplifications
@@ -65,8 +65,7 @@
 //     heartbeat intervals, and a member retries an unanswered JoinGroup after one session timeout.
 //   - A consumer validates its position within a fetch, not with OffsetForLeaderEpoch. Committed offsets carry no leader epoch, so a
 //     consumer that resumes from one misses an earlier truncation.
-//   - __consumer_offsets has one partition instead of 50, so n1 is always the first coordinator. If it has only one replica and
-//     offsets.topic.replication.factor is not set, the assignment is not stored, and members rejoin after that broker restarts.
+//   - __consumer_offsets has one partition instead of 50, so n1 is always the first coordinator.
 //   - All groups have the same coordinator and consumer settings. Requests carry no group.id: the coordinator knows each consumer's.
 //   - Transactions, compaction, retention, tiered storage, partition reassignment and the newer group protocols are not modeled.
 //

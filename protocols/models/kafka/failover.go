@@ -16,9 +16,6 @@ const groupKey = "group"
 // Members get their assignments once the record is replicated.
 func (n *broker) storeGroup(g *group, out *engine.Out) {
 	r := &n.commits
-	if len(r.Replicas) < 2 && n.Params.OffsetsReplication == 0 {
-		return // no other broker can take over
-	}
 	value := strconv.Itoa(g.Generation) + " " + strconv.Itoa(g.Leader)
 	for _, m := range g.Members {
 		value += "," + strconv.Itoa(m.ID) + " " + strconv.Itoa(m.Node.Index())

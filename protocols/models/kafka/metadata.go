@@ -1,7 +1,6 @@
 package kafka
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 
@@ -49,10 +48,10 @@ func (p *Params) initialMetadata(b *engine.Birth) PartitionChangeRecord {
 
 // offsetsTopic returns the initial state of __consumer_offsets, or the zero value if there are too few brokers to create it.
 func (p *Params) offsetsTopic(brokers []engine.NodeID) Partition {
-	if len(brokers) < max(p.OffsetsReplication, 1) {
+	if len(brokers) < p.OffsetsReplication {
 		return Partition{}
 	}
-	return newPartition(0, cmp.Or(p.OffsetsReplication, p.Replication), brokers)
+	return newPartition(0, p.OffsetsReplication, brokers)
 }
 
 // initialBrokers returns the brokers that the run began with. Members lists those before the first producer, and added ones after it.

@@ -21,7 +21,7 @@ type Params struct {
 	Unclean           bool `help:"allow an out-of-sync replica to become leader as a last resort, at the risk of data loss (unclean.leader.election.enable)" alias:"unclean.leader.election.enable"`
 	ELR               bool `help:"track eligible leader replicas, which have left the ISR but have every committed record (KIP-966); enabled in new clusters since Kafka 4.1" alias:"eligible.leader.replicas.version" values:"0=false 1=true"`
 
-	OffsetsReplication int `help:"replication factor of __consumer_offsets, which is not created until that many brokers are running; 0 means the same replicas as partition 0" min:"0" max:"9" alias:"offsets.topic.replication.factor" fixed:"Kafka reads it only when it creates __consumer_offsets, and reassignment is not modeled"`
+	OffsetsReplication int `help:"replication factor of __consumer_offsets, which is not created until that many brokers are running; with fewer, consumer groups don’t work" min:"1" max:"9" alias:"offsets.topic.replication.factor" fixed:"Kafka reads it only when it creates __consumer_offsets, and reassignment is not modeled"`
 
 	Acks              string          `help:"acknowledgments that a producer waits for: none (0), from the leader (1), or from all in-sync replicas (all)" oneof:"0 1 all" values:"-1=all"`
 	EnableIdempotence bool            `help:"add sequence numbers so that brokers discard duplicates caused by retries; requires acks=all"`
@@ -58,7 +58,7 @@ type Params struct {
 
 func defaults() Params {
 	const ms, s = engine.Millisecond, engine.Second
-	return Params{Partitions: 1, Replication: 3, MinInsyncReplicas: 1,
+	return Params{Partitions: 1, Replication: 3, MinInsyncReplicas: 1, OffsetsReplication: 3,
 		Acks: acksAll, EnableIdempotence: true, Linger: 5 * ms, RequestTimeout: 30 * s, DeliveryTimeout: 120 * s,
 		ReplicaLagMax: 30 * s, FetchWaitMax: 500 * ms, FetchBackoff: s, BrokerSession: 9 * s, BrokerHeartbeat: 2 * s,
 		AutoLeaderRebalance: true, LeaderImbalanceCheck: 300 * s,

@@ -60,7 +60,7 @@
 //   - A checkout is a separate log entry, which delays a message's first delivery by one commit. RabbitMQ derives it from the preceding
 //     enqueue or settle.
 //   - Consumers, and publishers to a quorum queue, try the brokers in turn until they reach the queue's host or leader. In RabbitMQ, any
-//     broker routes to it for them. Under load, set publisher-backoff, or a publisher keeps republishing while there is no leader.
+//     broker routes to it for them. After every broker has refused it, a publisher waits for publisher-backoff.
 //   - All quorum queues share one Raft log, where RabbitMQ has one per queue. A new leader redelivers all unacknowledged messages.
 //   - Virtual hosts, permissions, headers exchanges, priorities, streams, basic.get, queue TTL, reject-publish-dlx and alarms are not
 //     modeled. Neither are heartbeats to publishers, which rely on their confirm timeout instead.

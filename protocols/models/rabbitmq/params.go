@@ -63,7 +63,7 @@ const (
 func defaults() Params {
 	const ms, s, m = engine.Millisecond, engine.Second, engine.Minute
 	return Params{QueueType: classic, Exchange: "direct", Queues: shared, Persistent: true, Confirms: true, ConfirmTimeout: s,
-		Ack: ackLate, Work: engine.Exactly(100 * ms), Concurrency: 1, Requeue: true, RecoveryInterval: 5 * s,
+		PublisherBackoff: 500 * ms, Ack: ackLate, Work: engine.Exactly(100 * ms), Concurrency: 1, Requeue: true, RecoveryInterval: 5 * s,
 		Overflow: dropHead, DeliveryLimit: defaultDeliveryLimit, DeadLetterExchange: noExchange, Heartbeat: 60 * s, ConsumerTimeout: 30 * m}
 }
 

@@ -23,7 +23,6 @@ func GroupLag(own *engine.Global, group string) int64 { return kafka.Lag(own, gr
 
 func rabbitmqKind() *Kind {
 	return &Kind{Protocol: &rabbitmq.Protocol, Title: "RabbitMQ", Icon: engine.QueueIcon, Client: "publisher", Consumer: "consumer",
-		Defaults: "publisher-backoff=500ms", // without it, a failover under load sets off a storm of republishing
 		Headline: "ready", Caption: "% ready",
 		Instead: func(measure func(string) int64) string { // with an unlimited prefetch, the whole backlog is unacked
 			if n := measure("unacked"); n > 0 {
