@@ -146,7 +146,7 @@ func TestNaiveDesignsFailForTheStatedReason(t *testing.T) {
 	}{
 		{"checkout", "acks=1", []string{"acks=all", "acks=1"}, "log’s leader", "lost"},
 		{"checkout", "acks=1 on the system line", []string{"seed=1", "seed=1 log.acks=1"}, "log’s leader", "lost"},
-		{"checkout", "one replica", []string{"broker=3", "broker=1", "min-insync-replicas=2", ""}, "log’s leader", "15 s after"},
+		{"checkout", "one replica", []string{"broker=3", "broker=1 offsets-replication=1", "min-insync-replicas=2", ""}, "log’s leader", "15 s after"},
 		{"checkout", "commit before writing", []string{"commit=after", "commit=before"}, "writer crashes", "lost"},
 		{"checkout", "no idempotency key", []string{" idempotency-key=$id", ""}, "writer crashes", "charged twice"},
 		{"checkout", "ignoring a failed write", []string{"    call db insert", "    try\n      call db insert"}, "db is left with one server", "lost"},
