@@ -124,9 +124,12 @@ func linkResultOf(r *scenario.Runner, l *link.Link, build string) (*linkResult, 
 }
 
 // hasMoment reports whether a run has the linked event at the link's time. A link has the playhead's time, which lies between that
-// event and the next. The page applies the same rule.
+// event and the next. With the time 0, it names only the event. The page applies the same rule.
 func hasMoment(r *sim.Recording, l *link.Link) bool {
 	trace := r.Trace()
+	if l.Time == 0 {
+		return trace.Len() >= int(l.Event)
+	}
 	if trace.Len() == int(l.Event) {
 		r.Next(l.Time - 1)
 	}

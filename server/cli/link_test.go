@@ -90,6 +90,8 @@ func TestALinkFromAnotherBuildDiffersOnlyIfItsEventIsMissingOrHasAnotherTime(t *
 		"at the event":           {last, at, true},
 		"after the last event":   {last, at + 500_000, true},
 		"between two events":     {last - 1, (before + at) / 2, true},
+		"without a time":         {last, 0, true},
+		"missing, without time":  {last + 1, 0, false},
 		"the event is later":     {last, at - 1, false},
 		"the next is earlier":    {last - 1, at + 1, false},
 		"the event is not there": {last + 1, at, false},

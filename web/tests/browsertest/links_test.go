@@ -180,7 +180,7 @@ func TestALinkOfAnotherBuildSaysWhetherItIsTheSameRun(t *testing.T) {
 	t.Parallel()
 	for name, change := range map[string]func(*link.Link){
 		"is missing":   func(l *link.Link) { l.Event, l.Time = 1000, 1_000_000 },
-		"comes later":  func(l *link.Link) { l.Event = 6 },
+		"comes later":  func(l *link.Link) { l.Event, l.Time = 6, 1 },
 		"came earlier": func(l *link.Link) { l.Time = 900_000 },
 	} {
 		p := figure(t, "/play/mutex/contention"+made(t, change), desktop)

@@ -69,9 +69,13 @@ export function difference(link: Link, { session }: Player, frame: Frame): strin
   return onBranch && hasMoment(session, link) ? undefined : Words.otherRun;
 }
 
-/** Whether the run has the linked event at the link's time. That is the playhead's, which lies between the event and the next. */
+/**
+ * Whether the run has the linked event at the link's time. That is the playhead's, which lies between the event and the next. With the
+ * time 0, a link names only the event.
+ */
 function hasMoment({ run }: Session, { event, time }: Link): boolean {
-  return event <= run.count && run.timeOf(event) <= time && (event === run.count || run.timeOf(event + 1) >= time);
+  if (event > run.count) return false;
+  return time === 0 || (run.timeOf(event) <= time && (event === run.count || run.timeOf(event + 1) >= time));
 }
 
 /**
