@@ -184,18 +184,20 @@ func TestALinkOfAnotherBuildSaysWhetherItIsTheSameRun(t *testing.T) {
 		"came earlier": func(l *link.Link) { l.Time = 900_000 },
 	} {
 		p := figure(t, "/play/mutex/contention"+made(t, change), desktop)
-		p.until("the run differs if the event "+name, `/another version of Quorumlab. Its scenario runs differently/.test($('.notice').innerText)`)
+		p.until("the run differs if the event "+name, `/another version of Quorumlab, and its run differs/.test($('.notice').innerText)`)
 	}
-	p := figure(t, "/play/mutex/contention"+made(t, func(l *link.Link) { l.Hash, l.Time = 1, 1 }), desktop)
+	p := figure(t, "/play/mutex/contention"+made(t, func(l *link.Link) { l.Hash = 1 }), desktop)
 	p.must("it is at the link's event", `shown() === 5`)
-	p.must("with only another hash, nothing is said", `$('.notice').hidden`)
+	p.must("of a link without a time, nothing is said", `$('.notice').hidden`)
 
-	// This build and its hash are in the link that is made there.
+	// This build, the event's time and its hash are in the link that is made there.
 	p.run(`await lab.linkToMoment()`)
 	l, err := link.Parse(get[string](p, `location.href`))
 	if err != nil {
 		t.Fatal(err)
 	}
+	p = figure(t, "/play/mutex/contention"+made(t, func(same *link.Link) { same.Hash, same.Time = 1, l.Time }), desktop)
+	p.must("with only another hash, nothing is said", `shown() === 5 && $('.notice').hidden`)
 	p = figure(t, "/play/mutex/contention"+made(t, func(same *link.Link) { same.Hash, same.Build = l.Hash, l.Build }), desktop)
 	p.must("of the same build, nothing is said", `$('.notice').hidden`)
 	p = figure(t, "/play/mutex/contention"+made(t, func(same *link.Link) { same.Build = l.Build }), desktop)

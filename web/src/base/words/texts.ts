@@ -27,7 +27,7 @@ export enum Words {
   cantCompress = "This browser can’t compress a link.",
   runTooLong = "This run is too long for a link.",
   otherVersion = "This link was created by a different version of this site.",
-  otherRun = "This link is from another version of Quorumlab. Its scenario runs differently here, so you may not see what the sender saw.",
+  otherRun = "This link is from another version of Quorumlab, and its run differs here.",
   linkTooLong = "This link exceeds the maximum length.",
   cantDecompress = "This browser can’t read a compressed link.",
   notWhole = "This link is incomplete or damaged.",
