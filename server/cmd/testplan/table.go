@@ -85,7 +85,7 @@ func rules() []rule {
 		{paths: []string{"server/internal/pages/room*", "server/internal/pages/teach*", "server/internal/pages/desk", "web/src/pages/desk", "web/src/entry/desk.ts"}, suites: []string{"site", "browser-pages", "browser-room-entry"}},
 		{paths: []string{"server/internal/pages/embed*"}, suites: []string{"browser-embedding"}},
 		{paths: []string{"server/internal/pages", "server/internal/pages/home", "server/internal/pages/manualpage", "server/internal/content/manual", "server/catalog", "server/internal/content/finder", "server/internal/content/evidence", "server/internal/content/glossary", "server/catalog/reference", "server/internal/pages/preview", "server/internal/pages/qr", "server/internal/build/accept", "server/internal/content/shelf"}, suites: []string{"site", "browser-pages"}},
-		{paths: []string{"server/app"}, suites: []string{"site", "hosting", "browser-pages", "browser-embedding", "browser-room-entry", "static-site"}},
+		{paths: []string{"server/routes"}, suites: []string{"site", "hosting", "browser-pages", "browser-embedding", "browser-room-entry", "static-site"}},
 		{paths: []string{"server/cli"}, suites: []string{"browser-links", "own-module"}},
 
 		// Building and shipping

@@ -67,7 +67,7 @@ func TestProjectTable(t *testing.T) {
 	t.Run("the core has every kind of test and builds no release", func(t *testing.T) {
 		p := newPlan(projectTable(), repo, nil)
 		first := filters(p, false)
-		for _, dir := range []string{"protocols/models/paxos", "protocols/sim", "lessons", "wasm", "server/app", "server/rooms", "server/rooms/journal", "web/tests/drawtest", browser} {
+		for _, dir := range []string{"protocols/models/paxos", "protocols/sim", "lessons", "wasm", "server/routes", "server/rooms", "server/rooms/journal", "web/tests/drawtest", browser} {
 			if first[dir] == nil {
 				t.Errorf("the core has no test of %s", dir)
 			}

@@ -12,7 +12,7 @@ import (
 func TestThePackagesThatServeRequestsDoNotImportTheEvaluator(t *testing.T) {
 	evaluator := []string{"quorumlab/protocols/script", "quorumlab/protocols/script/internal/interp", "go.starlark.net/starlark"}
 	control := "quorumlab/server/cli" // imports all three, so a renamed package can't make the test pass
-	packages := []string{control, "quorumlab/server/app", "quorumlab/protocols/script/declare"}
+	packages := []string{control, "quorumlab/server/routes", "quorumlab/protocols/script/declare"}
 	for name := range strings.FieldsSeq("rooms rooms/journal rooms/wire internal/pages internal/content/shelf lesson catalog internal/pages/preview assets internal/content/labs") {
 		packages = append(packages, "quorumlab/server/"+name)
 	}

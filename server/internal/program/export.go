@@ -7,11 +7,11 @@ import (
 	"fmt"
 	"log/slog"
 
-	server "quorumlab/server/app"
 	"quorumlab/server/catalog"
 	"quorumlab/server/cli"
 	"quorumlab/server/internal/content/shelf"
 	"quorumlab/server/internal/program/staticsite"
+	server "quorumlab/server/routes"
 )
 
 // exportOptions holds the flags of export.

@@ -21,12 +21,12 @@ import (
 	"quorumlab/protocols/enginetest/prereq"
 	"quorumlab/protocols/script"
 	"quorumlab/protocols/script/declare"
-	server "quorumlab/server/app"
 	"quorumlab/server/assets"
 	"quorumlab/server/catalog"
 	"quorumlab/server/internal/content/evidence"
 	"quorumlab/server/internal/content/shelf"
 	"quorumlab/server/lesson"
+	server "quorumlab/server/routes"
 )
 
 // pageText returns a page that must be served.

@@ -15,13 +15,13 @@ import (
 
 	"quorumlab/protocols/recorded"
 	"quorumlab/protocols/script/declare"
-	server "quorumlab/server/app"
 	"quorumlab/server/assets"
 	"quorumlab/server/catalog"
 	"quorumlab/server/cli"
 	"quorumlab/server/internal/build/livesite"
 	"quorumlab/server/internal/content/shelf"
 	"quorumlab/server/rooms"
+	server "quorumlab/server/routes"
 )
 
 // serveOptions holds the flags of serve.

@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"quorumlab/protocols/enginetest/prereq"
-	server "quorumlab/server/app"
 	"quorumlab/server/assets"
+	server "quorumlab/server/routes"
 )
 
 func TestPagesAreTheSameWhetherLessonsArePreparedOnDemandOrAtTheStart(t *testing.T) {

@@ -12,10 +12,10 @@ import (
 	"path/filepath"
 	"time"
 
-	server "quorumlab/server/app"
 	"quorumlab/server/assets"
 	"quorumlab/server/assets/manifest"
 	"quorumlab/server/internal/build/livesite"
+	server "quorumlab/server/routes"
 )
 
 // sitePoll is how often the server checks whether --site has a new build, while it expects one.

@@ -20,12 +20,12 @@ import (
 
 	"quorumlab/protocols/all"
 	"quorumlab/protocols/play/link"
-	server "quorumlab/server/app"
 	"quorumlab/server/assets"
 	"quorumlab/server/assets/manifest"
 	"quorumlab/server/catalog"
 	"quorumlab/server/rooms"
 	"quorumlab/server/rooms/journal"
+	server "quorumlab/server/routes"
 	"quorumlab/server/servertest/cluster/clustertest"
 	"quorumlab/wasm/bridge"
 )

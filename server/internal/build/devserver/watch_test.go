@@ -14,7 +14,7 @@ func TestEachSourceRebuildsItsPartsAndOtherFilesNothing(t *testing.T) {
 		"wasm/bridge/trace.go":                          engines | serverCode,
 		"go.mod":                                        engines | serverCode,
 		"lessons/elections/lesson.md":                   serverCode,
-		"server/app/routes.go":                          serverCode,
+		"server/routes/routes.go":                       serverCode,
 		"server/internal/pages/home.templ":              templates | serverCode,
 		"server/assets/favicon.svg":                     frontEnd,
 		"web/src/drawing/draw/ring.ts":                  frontEnd,

@@ -7,7 +7,7 @@ import (
 	"path"
 	"strings"
 
-	server "quorumlab/server/app"
+	server "quorumlab/server/routes"
 )
 
 // unknownOrigin stands for the host in embed code when --url has none. The page replaces it with its own origin.

@@ -17,7 +17,7 @@ import (
 	"errors"
 	"sync"
 
-	server "quorumlab/server/app"
+	server "quorumlab/server/routes"
 )
 
 // A Site is what to export.

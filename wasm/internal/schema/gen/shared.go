@@ -10,7 +10,7 @@ type shared struct {
 const (
 	allFolder         = "protocols/all"
 	roomlogFolder     = "protocols/play/roomlog"
-	appFolder         = "server/app"
+	routesFolder      = "server/routes"
 	assignmentsFolder = "server/internal/coursework/assignments"
 	classesFolder     = "server/internal/coursework/classes"
 )
@@ -27,13 +27,13 @@ var sharedFiles = map[string][]shared{
 		{name: "etcdPart", folder: allFolder, goName: "etcdPart"},
 	},
 	"query-patterns.ts": {
-		{name: "momentText", folder: appFolder, goName: "momentText"},
-		{name: "numberText", folder: appFolder, goName: "numberText"},
-		{name: "themeText", folder: appFolder, goName: "themeText"},
-		{name: "clocksText", folder: appFolder, goName: "clocksText"},
-		{name: "wordsText", folder: appFolder, goName: "wordsText"},
-		{name: "speedText", folder: appFolder, goName: "speedText"},
-		{name: "sentenceEnd", folder: appFolder, goName: "sentenceEnd"},
+		{name: "momentText", folder: routesFolder, goName: "momentText"},
+		{name: "numberText", folder: routesFolder, goName: "numberText"},
+		{name: "themeText", folder: routesFolder, goName: "themeText"},
+		{name: "clocksText", folder: routesFolder, goName: "clocksText"},
+		{name: "wordsText", folder: routesFolder, goName: "wordsText"},
+		{name: "speedText", folder: routesFolder, goName: "speedText"},
+		{name: "sentenceEnd", folder: routesFolder, goName: "sentenceEnd"},
 	},
 	"room-pages.ts": {
 		{name: "pagePath", folder: "server/rooms", goName: "pagePath"},

@@ -11,7 +11,7 @@ export interface PlanStep {
   readonly hidden: boolean;
 }
 
-/** The values that server/app/embed.go accepts. */
+/** The values that server/routes/embed.go accepts. */
 const valid = {
   at: momentText,
   seed: numberText,

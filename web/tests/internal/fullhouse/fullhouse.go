@@ -10,10 +10,10 @@ import (
 	"testing/fstest"
 
 	"quorumlab/protocols"
-	server "quorumlab/server/app"
 	"quorumlab/server/catalog"
 	"quorumlab/server/catalog/reference"
 	"quorumlab/server/lesson"
+	server "quorumlab/server/routes"
 	"quorumlab/web/tests/internal/testsite"
 )
 

@@ -6,8 +6,8 @@ import (
 	"log/slog"
 	"net"
 
-	server "quorumlab/server/app"
 	"quorumlab/server/assets"
+	server "quorumlab/server/routes"
 )
 
 // Serve serves a site on a free port, with the embedded assets and no log. It returns the URL and a function that stops the server.

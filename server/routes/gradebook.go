@@ -1,0 +1,16 @@
+package routes
+
+import (
+	"net/http"
+
+	"quorumlab/server/internal/pages/gradebookpage"
+)
+
+// gradebook serves a class's page for its teacher. Its script checks that the class exists and that the reader has its key.
+func (s *Server) gradebook(w http.ResponseWriter, r *http.Request) {
+	frame := s.withBundle(s.frame(r, gradebookpage.Title, gradebookpage.Description), "gradebook")
+	frame.Canonical = ""
+	frame.Path = "/teach/gradebook" // selects Teach in the header
+	w.Header().Set("X-Robots-Tag", "noindex")
+	s.page(w, r, http.StatusOK, gradebookpage.Page(frame, r.PathValue("id")))
+}
