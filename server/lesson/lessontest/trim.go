@@ -18,7 +18,7 @@ func (c *checker) trimmed(s *shown, listed, hidden []lesson.Text) {
 		return
 	}
 	var counters []string
-	parts := stageNames{plain: []string{"legend"}}
+	parts := stageNames{plain: []string{legendName}}
 	for _, r := range s.branches {
 		snapshot := r.Recording().Head().Snapshot(nil)
 		counters = append(counters, counterNames(p, snapshot)...)
@@ -47,7 +47,13 @@ func counterNames(p *engine.Protocol, snapshot *engine.Snapshot) []string {
 	return names
 }
 
-// stageNames are the names that hide accepts. They must match web/src/assembly/layouts/trim-stage.ts.
+// legendName hides a stage's legend. The page gets it, and namedLineKinds, from make generate.
+const legendName = "legend"
+
+// namedLineKinds are the widgets whose lines can be hidden by name.
+var namedLineKinds = []engine.WidgetKind{engine.FactsWidget, engine.RowsWidget}
+
+// stageNames are the names that hide accepts. web/src/assembly/layouts/trim-stage.ts removes what they name.
 type stageNames struct {
 	plain     []string
 	qualified []string // "CARD/NAME"
@@ -70,7 +76,7 @@ func contentNames(card *engine.Card) []string {
 	var names []string
 	for _, w := range card.Widgets {
 		names = append(names, string(w.Kind), w.Name)
-		if w.Kind == engine.FactsWidget || w.Kind == engine.RowsWidget {
+		if slices.Contains(namedLineKinds, w.Kind) {
 			for _, line := range w.Lines {
 				names = append(names, line.Name)
 			}

@@ -8,6 +8,7 @@ import (
 	"go/constant"
 	"go/types"
 	"regexp"
+	"strings"
 )
 
 // constantsTypeScript returns a file that exports the values.
@@ -32,16 +33,29 @@ func constantsTypeScript(m *model, values []shared) ([]byte, error) {
 	return text, nil
 }
 
-// literal returns a declaration's value in TypeScript. It must be a constant, or a variable that is declared as
-// regexp.MustCompile of a constant.
+// literal returns a declaration's value in TypeScript. It must be a constant, a slice of constants, or a variable that
+// is declared as regexp.MustCompile of a constant.
 func (m *model) literal(s source, name string) (string, error) {
 	if c, ok := s.Scope().Lookup(name).(*types.Const); ok {
 		return scalar(c.Val())
 	}
-	if call, ok := s.initializer(name).(*ast.CallExpr); ok && types.ExprString(call.Fun) == "regexp.MustCompile" {
-		return pattern(m.evaluate(s, call.Args[0]))
+	switch e := s.initializer(name).(type) {
+	case *ast.CallExpr:
+		if types.ExprString(e.Fun) == "regexp.MustCompile" {
+			return pattern(m.evaluate(s, e.Args[0]))
+		}
+	case *ast.CompositeLit:
+		var items []string
+		for _, element := range e.Elts {
+			item, err := scalar(m.evaluate(s, element))
+			if err != nil {
+				return "", err
+			}
+			items = append(items, item)
+		}
+		return "[" + strings.Join(items, ", ") + "]", nil
 	}
-	return "", errors.New("expected a constant or a call of regexp.MustCompile")
+	return "", errors.New("expected a constant, a slice of constants, or a call of regexp.MustCompile")
 }
 
 // evaluate returns an unknown value if the expression is not a constant.
@@ -53,7 +67,7 @@ func (m *model) evaluate(s source, e ast.Expr) constant.Value {
 	return info.Types[e].Value
 }
 
-var errUnknown = errors.New("expected a string or integer constant that depends only on its own package")
+var errUnknown = errors.New("expected a string or integer constant that depends only on its own package and the schema's imports")
 
 func scalar(v constant.Value) (string, error) {
 	if v.Kind() != constant.String && v.Kind() != constant.Int {

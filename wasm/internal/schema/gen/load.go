@@ -31,7 +31,10 @@ func load(root string) (*model, error) {
 	}
 	m, err := newModel(config.Fset, files, byPath[schemaPackage].Types, byPath[configPackage].Types, byPath[lessonPackage].Types)
 	m.roomlog, m.wire = byPath[roomlogPackage], byPath[wirePackage]
-	m.root = root
+	m.root, m.loaded = root, loadedPackages{}
+	for path, p := range byPath {
+		m.loaded[path] = p.Types
+	}
 	return m, err
 }
 

@@ -22,7 +22,8 @@ type model struct {
 
 	roomlog, wire *packages.Package // the sources of a room's entries and frames
 
-	root string // the repository's folder
+	root   string // the repository's folder
+	loaded loadedPackages
 
 	// standardJSON says that encoding/json writes the types, so that they can have floats, maps and interfaces. Their
 	// members are readonly in TypeScript. A slice or map that is not omitted must never be nil, which would be null.

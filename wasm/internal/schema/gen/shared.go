@@ -26,6 +26,10 @@ var sharedFiles = map[string][]shared{
 		{name: "ignoredInNames", folder: allFolder, goName: "ignoredInNames", flags: "g"},
 		{name: "etcdPart", folder: allFolder, goName: "etcdPart"},
 	},
+	"stage-names.ts": {
+		{name: "legendName", folder: "server/lesson/lessontest", goName: "legendName"},
+		{name: "namedLineKinds", folder: "server/lesson/lessontest", goName: "namedLineKinds"},
+	},
 	"query-patterns.ts": {
 		{name: "momentText", folder: routesFolder, goName: "momentText"},
 		{name: "numberText", folder: routesFolder, goName: "numberText"},

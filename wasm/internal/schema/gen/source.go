@@ -1,6 +1,7 @@
 package main
 
 import (
+	"errors"
 	"go/ast"
 	"go/build"
 	"go/types"
@@ -9,7 +10,7 @@ import (
 )
 
 // A source is one package, type-checked without loading what it imports, which for the server's packages is most of
-// the repository. A declaration that depends on another package has an invalid type.
+// the repository. A declaration that depends on a package that the schema doesn't import has an invalid type.
 type source struct {
 	*types.Package
 	files []*ast.File
@@ -34,9 +35,19 @@ func (m *model) source(folder string) (source, error) {
 		}
 		s.files = append(s.files, file)
 	}
-	config := types.Config{Error: func(error) {}} // what is generated is checked where it is used
+	config := types.Config{Importer: m.loaded, Error: func(error) {}} // what is generated is checked where it is used
 	s.Package, _ = config.Check("quorumlab/"+folder, m.fset, s.files, nil)
 	return s, nil
+}
+
+// loadedPackages is an importer of the packages that load has read, by their paths.
+type loadedPackages map[string]*types.Package
+
+func (l loadedPackages) Import(path string) (*types.Package, error) {
+	if p := l[path]; p != nil {
+		return p, nil
+	}
+	return nil, errors.New("not loaded")
 }
 
 // initializer returns the expression that a package-level variable is declared with, or nil.

@@ -30,6 +30,7 @@ func TestASharedValueBecomesALiteralOrIsRefused(t *testing.T) {
 	for declaration, want := range map[string]string{
 		`const x, y = y / 2, 1 << 10`:                     "const x = 512;",
 		`const x = 'a"\'`:                                 `const x = "a\"\\";`,
+		`const a = "a"; var x = []string{a, "b"}`:         `const x = ["a", "b"];`,
 		`var x = regexp.MustCompile('(?i)^/a\/(?:b)\\/')`: `const x = /^\/a\/(?:b)\\\//i;`,
 		`var x = regexp.MustCompile('\pL')`:               `JavaScript reads \p differently`,
 		`var x = regexp.MustCompile('[[:alpha:]]')`:       "JavaScript reads [:alpha:] differently",

@@ -1,5 +1,6 @@
-// Removes from a stage what a lesson's figure hides. The names must match server/lesson/lessontest/trim.go.
+// Removes from a stage what a lesson's figure hides. server/lesson/lessontest/trim.go checks that the names exist.
 
+import { legendName, namedLineKinds } from "../../base/bridge/stage-names";
 import type { Card, Stage, Widget } from "../../base/bridge/schema";
 import type { View } from "../../model/view/view";
 
@@ -31,7 +32,7 @@ export function trimStage(stage: Stage, hidden: ReadonlySet<string>, asks = fals
     cards,
     groups: stage.groups?.filter((group) => remains(`@${group.name}`)) ?? [],
     links: stage.links?.filter((link) => remains(link.from) && remains(link.to)) ?? [],
-    ...(hidden.has("legend") && { legend: [] }),
+    ...(hidden.has(legendName) && { legend: [] }),
   };
 }
 
@@ -57,8 +58,7 @@ function trimCards(cards: readonly Card[], hidden: ReadonlySet<string>, asks: bo
 
 function trimWidget(widget: Widget, hides: (name: string | undefined) => boolean): Widget[] {
   if (hides(widget.kind) || hides(widget.name)) return [];
-  const hasNamedLines = widget.kind === "facts" || widget.kind === "rows";
-  if (!hasNamedLines || !widget.lines) return [widget];
+  if (!namedLineKinds.includes(widget.kind) || !widget.lines) return [widget];
   const lines = widget.lines.filter((line) => !hides(line.name));
   const height = (widget.height ?? 0) - (widget.lines.length - lines.length);
   return height > 0 ? [{ ...widget, lines, height }] : [];
