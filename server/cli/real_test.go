@@ -14,7 +14,7 @@ import (
 func runRecorded(t *testing.T, args ...string) (code int, stdout, stderr string) {
 	t.Helper()
 	var out, errs bytes.Buffer
-	m := &Main{Name: quorumlab, Entries: []Entry{{all.Protocol("raft"), os.DirFS("../app/testdata/evidence")}}, Stdout: &out, Stderr: &errs}
+	m := &Main{Name: quorumlab, Entries: []Entry{{all.Protocol("raft"), os.DirFS("../routes/testdata/evidence")}}, Stdout: &out, Stderr: &errs}
 	code = m.Run(t.Context(), append([]string{"run"}, args...))
 	return code, out.String(), errs.String()
 }
@@ -22,7 +22,7 @@ func runRecorded(t *testing.T, args ...string) (code int, stdout, stderr string)
 const failoverSummary = "Checked against etcd 3.6.17: 1 of 3 expectations agrees (2 unobserved); 1 time differs"
 
 func TestRunReportsACheckOnStandardErrorAndOnlyForTheUnchangedScenario(t *testing.T) {
-	_, plain, stderr := runRecorded(t, "../app/testdata/evidence/scenarios/failover.txt")
+	_, plain, stderr := runRecorded(t, "../routes/testdata/evidence/scenarios/failover.txt")
 	if plain == "" || stderr != "" {
 		t.Fatalf("as a file: got %q and %q", plain, stderr)
 	}
