@@ -10,19 +10,19 @@ import (
 	"quorumlab/protocols/engine"
 )
 
-// An Arrow stands for the statements that connect two components. It points the way the request or the record goes.
-type Arrow struct {
+// An arrow stands for the statements that connect two components. It points the way the request or the record goes.
+type arrow struct {
 	From, To string
 	Label    string // its routes or commands
 	Line     int    // of the first statement, counted from the system line
 }
 
 // arrows lists the call graph's edges, each once.
-func arrows(p *plan.Plan) (all []Arrow) {
+func arrows(p *plan.Plan) (all []arrow) {
 	add := func(from, to, label string, line int) {
-		i := slices.IndexFunc(all, func(a Arrow) bool { return a.From == from && a.To == to })
+		i := slices.IndexFunc(all, func(a arrow) bool { return a.From == from && a.To == to })
 		if i < 0 {
-			all = append(all, Arrow{from, to, label, line})
+			all = append(all, arrow{from, to, label, line})
 		} else if a := &all[i]; label != "" && !slices.Contains(strings.Split(a.Label, ", "), label) {
 			a.Label = strings.TrimPrefix(a.Label+", "+label, ", ")
 		}
@@ -75,7 +75,7 @@ func polledBy(s *plan.Service) *plan.Part {
 
 // tiers gives each component a column: the length of the longest path to it that closes no cycle. A service that nothing calls starts in
 // the column after the visitors.
-func tiers(p *plan.Plan, edges []Arrow) map[string]int {
+func tiers(p *plan.Plan, edges []arrow) map[string]int {
 	tier := map[string]int{}
 	var visit func(name string, column int, path []string)
 	visit = func(name string, column int, path []string) {

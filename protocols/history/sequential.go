@@ -5,8 +5,8 @@ import (
 	"quorumlab/protocols/engine/say"
 )
 
-// SequentialMost is the maximum number of operations that [Sequential] checks.
-const SequentialMost = 12
+// sequentialMost is the maximum number of operations that [Sequential] checks.
+const sequentialMost = 12
 
 // stepsSequential is the step budget. Twelve concurrent writes take about 150,000.
 const stepsSequential = 250_000
@@ -18,11 +18,11 @@ const stepsSequential = 250_000
 // Unlike linearizability, it is not compositional: two registers can each be sequentially consistent while the pair is not. Nor is
 // a violation permanent: a read of a value that was never written becomes valid once a client writes it.
 //
-// There is no efficient check. If there are more than [SequentialMost] operations or too many orderings, unjudged explains why
+// There is no efficient check. If there are more than sequentialMost operations or too many orderings, unjudged explains why
 // there is no verdict.
 func Sequential(m *engine.Model, ops []Op) (so bool, unjudged string) {
-	if len(ops) > SequentialMost {
-		return false, say.Sprintf("not checked: the history has %d operations, and the checker's limit is %d", len(ops), SequentialMost)
+	if len(ops) > sequentialMost {
+		return false, say.Sprintf("not checked: the history has %d operations, and the checker's limit is %d", len(ops), sequentialMost)
 	}
 	s := newOrdering(m, ops)
 	so = s.advance(0, s.begin)

@@ -46,7 +46,7 @@ func TestSequentialConsistencyRespectsProgramOrder(t *testing.T) {
 
 func TestSequentialCheckGivesUpOnTooManyOperations(t *testing.T) {
 	var many, hard []Op
-	for i := range SequentialMost + 1 {
+	for i := range sequentialMost + 1 {
 		many = append(many, op(i+1, write{"x", "A"}, true, 0, 1))
 		hard = append(hard, op(i+1, write{"x", string(rune('a' + i))}, true, 0, 1))
 	}
@@ -56,7 +56,7 @@ func TestSequentialCheckGivesUpOnTooManyOperations(t *testing.T) {
 	if so, why := Sequential(registers, many[1:]); !so || why != "" {
 		t.Errorf("one fewer: got %v, %q", so, why)
 	}
-	hard = append(hard[:SequentialMost-1], op(20, read{"x"}, "no such", 0, 1))
+	hard = append(hard[:sequentialMost-1], op(20, read{"x"}, "no such", 0, 1))
 	if so, why := Sequential(lists, hard); so || why != "not checked: too many possible orderings" {
 		t.Errorf("with a state for each order: got %v, %q", so, why)
 	}

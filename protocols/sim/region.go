@@ -9,7 +9,7 @@ import (
 
 // Limits on regions.
 const (
-	RegionsMax    = 8
+	regionsMax    = 8
 	regionNameMax = 16
 
 	regionLinksMax = 250_000 // maximum links that one action may change
@@ -62,8 +62,8 @@ func checkRegions(rs []Region, ms []member) error {
 		switch {
 		case known[r.Name]:
 			return say.Errorf("region: %s already exists; choose another name", r.Name)
-		case i == RegionsMax:
-			return say.Errorf("region: too many regions (limit %d)", RegionsMax)
+		case i == regionsMax:
+			return say.Errorf("region: too many regions (limit %d)", regionsMax)
 		}
 		known[r.Name] = true
 		for _, id := range r.Nodes {

@@ -8,8 +8,8 @@ import (
 // explained matches a term that the text defines: **leader**.
 var explained = regexp.MustCompile(`\*\*([^*\n]+)\*\*`)
 
-// Explained returns the start and end offsets of each bold term in Markdown source, excluding the asterisks.
-func Explained(source string) [][2]int {
+// explainedTerms returns the start and end offsets of each bold term in Markdown source, excluding the asterisks.
+func explainedTerms(source string) [][2]int {
 	var places [][2]int
 	for _, m := range explained.FindAllStringSubmatchIndex(source, -1) {
 		places = append(places, [2]int{m[2], m[3]})
@@ -21,7 +21,7 @@ func Explained(source string) [][2]int {
 func (l *Lesson) Words() []Text {
 	var words []Text
 	add := func(line int, source string) {
-		for _, at := range Explained(source) {
+		for _, at := range explainedTerms(source) {
 			words = append(words, Text{Source: source[at[0]:at[1]], Line: line + strings.Count(source[:at[0]], "\n")})
 		}
 	}

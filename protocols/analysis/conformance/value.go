@@ -11,7 +11,7 @@ import (
 // Values with a special meaning.
 const (
 	Never      = "never"       // a time: it did not happen
-	NoResponse = "no response" // a result: the operation is still open
+	noResponse = "no response" // a result: the operation is still open
 )
 
 // FormatBool returns "yes" or "no".
@@ -50,7 +50,7 @@ func FormatGoal(g *sim.Goal, v int64) string {
 func FormatResult(out any) string {
 	switch out := out.(type) {
 	case nil:
-		return NoResponse
+		return noResponse
 	case interface{ Verbatim() string }:
 		return out.Verbatim()
 	case engine.Refusal, engine.Unsure:

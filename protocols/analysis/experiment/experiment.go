@@ -7,12 +7,12 @@ import (
 
 // Limits on an experiment.
 const (
-	ValuesMax = 200
-	TrialsMax = 10_000_000
+	valuesMax = 200
+	trialsMax = 10_000_000
 )
 
-// TrialsUsual is the default number of trials per value.
-const TrialsUsual = 1000
+// trialsUsual is the default number of trials per value.
+const trialsUsual = 1000
 
 // An Experiment is a scenario with variables, to be run many times. It is not safe for concurrent use.
 type Experiment struct {

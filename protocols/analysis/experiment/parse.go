@@ -48,7 +48,7 @@ func Parse(text string, protocol func(name string) *engine.Protocol) (*Experimen
 	if len(text) > scenario.TextMax {
 		return nil, &scenario.Error{Text: say.Sprintf("the text is too large: %d bytes (limit %d)", len(text), scenario.TextMax)}
 	}
-	r := parser{Experiment: &Experiment{Trials: TrialsUsual}, known: map[string]string{}}
+	r := parser{Experiment: &Experiment{Trials: trialsUsual}, known: map[string]string{}}
 	for i, l := range strings.Split(scenario.Text(text), "\n") {
 		if err := r.line(i+1, strings.TrimRight(l, " \t\r")); err != nil {
 			return nil, scenario.OnLine(i+1, err)
@@ -142,11 +142,11 @@ func (r *parser) begin(words []engine.Word) error {
 	return nil
 }
 
-// ParseTrials parses a number of trials, from 1 to [TrialsMax].
+// ParseTrials parses a number of trials, from 1 to trialsMax.
 func ParseTrials(s string) (uint64, error) {
 	n, err := strconv.ParseUint(typed.ASCII(s), 10, 64)
-	if err != nil || n < 1 || n > TrialsMax {
-		return 0, say.Errorf("expected an integer from 1 to %d, not %s", TrialsMax, engine.Quote(s))
+	if err != nil || n < 1 || n > trialsMax {
+		return 0, say.Errorf("expected an integer from 1 to %d, not %s", trialsMax, engine.Quote(s))
 	}
 	return n, nil
 }
@@ -177,8 +177,8 @@ func (r *parser) vary(words []engine.Word) error {
 		v.values = append(v.values, engine.Quote(w.Value))
 	}
 	switch n := len(v.values); {
-	case n < 1 || n > ValuesMax:
-		return say.Errorf("vary: expected 1 to %d values, not %d", ValuesMax, n)
+	case n < 1 || n > valuesMax:
+		return say.Errorf("vary: expected 1 to %d values, not %d", valuesMax, n)
 	case len(r.varied) > 0 && n != len(r.varied[0].values):
 		return say.Errorf("vary: expected the same number of values as $%s (%d), not %d", r.varied[0].name, len(r.varied[0].values), n)
 	}
@@ -198,8 +198,8 @@ func (r *parser) draw(n int, words []engine.Word) error {
 		}
 		among = append(among, w.Value)
 	}
-	if len(among) == 0 || len(among) > ValuesMax {
-		return say.Errorf("draw: expected a name and a distribution such as 0ms..75ms, or 2 to %d values such as c1 c2", ValuesMax)
+	if len(among) == 0 || len(among) > valuesMax {
+		return say.Errorf("draw: expected a name and a distribution such as 0ms..75ms, or 2 to %d values such as c1 c2", valuesMax)
 	}
 	r.draws = append(r.draws, draw{n, name, among})
 	return nil

@@ -10,8 +10,8 @@ import (
 	"quorumlab/protocols/sim"
 )
 
-// MaxRate is the most requests a second that the canvas offers.
-const MaxRate = 200
+// maxRate is the most requests a second that the canvas offers.
+const maxRate = 200
 
 // A Load is a stream of requests.
 type Load struct {
@@ -48,7 +48,7 @@ func (d *document) loads() (all []Load) {
 		rate, visitors := int((engine.Second+mean/2)/mean), d.plan.Machine(load.To[0]).Service
 		settings := []Setting{
 			{Name: "requests a second", Help: "on average; they arrive at random, whether or not earlier ones have finished", Type: "int", Main: true,
-				Value: strconv.Itoa(rate), Min: "1", Max: strconv.Itoa(MaxRate), Gesture: "rate " + line},
+				Value: strconv.Itoa(rate), Min: "1", Max: strconv.Itoa(maxRate), Gesture: "rate " + line},
 		}
 		if visit.After == "" {
 			settings = append(settings, Setting{Name: "distinct keys", Help: keysHelp, Type: "int", Main: true,
@@ -73,8 +73,8 @@ func (d *document) setLoad(what, line, value string) error {
 	}
 	switch n, err := strconv.Atoi(value); what {
 	case "rate":
-		if err != nil || n < 1 || n > MaxRate {
-			return say.Errorf("expected 1 to %d requests a second, not %s: this is a lab for failure behavior, not a capacity planner", MaxRate, engine.Quote(value))
+		if err != nil || n < 1 || n > maxRate {
+			return say.Errorf("expected 1 to %d requests a second, not %s: this is a lab for failure behavior, not a capacity planner", maxRate, engine.Quote(value))
 		}
 		what, value = "every", engine.Exponential(engine.Second/engine.Duration(n)).String()
 	case "keys":

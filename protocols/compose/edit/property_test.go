@@ -61,7 +61,7 @@ func gesturesOf(v *Description, r *rand.Rand) map[string][]string {
 		}
 	}
 	for _, l := range v.Loads {
-		add(l.Settings[0].Gesture + " " + strconv.Itoa(1+r.IntN(MaxRate)))
+		add(l.Settings[0].Gesture + " " + strconv.Itoa(1+r.IntN(maxRate)))
 		add("keys " + strconv.Itoa(l.Line) + " " + []string{`""`, "0", "50"}[r.IntN(3)])
 	}
 	for _, in := range v.Incidents {

@@ -3,7 +3,7 @@
 // A round is a pure function of a [Deal]. [Play] runs the round's scenario from the start, numbers the questions that come up for all
 // seats, and applies the deal's answers. It stops at the first question that a player has yet to answer. So no engine waits, no timer
 // fires while someone thinks, and everyone who has the same deal sees the same round. The protocol decides for empty seats, in routine
-// cases, and once a seat has had [QuestionsMax] questions or the same one [RepeatsMax] times.
+// cases, and once a seat has had questionsMax questions or the same one repeatsMax times.
 //
 // Until the round is over, [Game.Node] is all that a player may see: their node's data, and what it has sent and received. That
 // includes what the protocol chose in their place.

@@ -8,10 +8,10 @@ import (
 	"quorumlab/protocols/scenario"
 )
 
-// In one round a seat is asked at most QuestionsMax questions, and about one decision and subject at most RepeatsMax times.
+// In one round a seat is asked at most questionsMax questions, and about one decision and subject at most repeatsMax times.
 const (
-	QuestionsMax = 6
-	RepeatsMax   = 2
+	questionsMax = 6
+	repeatsMax   = 2
 )
 
 // A Deal is one round at one table so far.

@@ -51,14 +51,14 @@ func TestOnlyPlayersAreAsked(t *testing.T) {
 }
 
 func TestARepeatedQuestionGoesBackToTheProtocol(t *testing.T) {
-	p := toy(strings.Repeat(ask, RepeatsMax+1) + inspect)
-	if got := len(mustPlay(t, p, Deal{}).run.choices); got != 3*RepeatsMax {
-		t.Errorf("got %d questions, want %d", got, 3*RepeatsMax)
+	p := toy(strings.Repeat(ask, repeatsMax+1) + inspect)
+	if got := len(mustPlay(t, p, Deal{}).run.choices); got != 3*repeatsMax {
+		t.Errorf("got %d questions, want %d", got, 3*repeatsMax)
 	}
 }
 
 func TestAPlayerSeesWhatTheProtocolChoseForThemAndWhy(t *testing.T) {
-	repeated, first := toy(strings.Repeat(ask, RepeatsMax+1)), []Player{{Seat: 0}}
+	repeated, first := toy(strings.Repeat(ask, repeatsMax+1)), []Player{{Seat: 0}}
 	for want, g := range map[string]*Game{
 		"None: a player gets the same question at most 2 times": mustPlay(t, repeated, Deal{Players: first, Answers: []Answer{{0, "one"}, {3, "one"}}}),
 		"None: the seat had no player yet":                      mustPlay(t, repeated, Deal{Players: []Player{{Seat: 1}, {Seat: 0, After: 1}}}),

@@ -102,10 +102,10 @@ func (r *run) ask(q *engine.Question) string {
 		}
 	}
 	w := r.rec.Head()
-	if asked >= QuestionsMax || k.repeat >= RepeatsMax {
-		why := engine.Sprint("a player gets the same question at most % times", RepeatsMax)
-		if asked >= QuestionsMax {
-			why = engine.Sprint("a player gets at most % questions in a round", QuestionsMax)
+	if asked >= questionsMax || k.repeat >= repeatsMax {
+		why := engine.Sprint("a player gets the same question at most % times", repeatsMax)
+		if asked >= questionsMax {
+			why = engine.Sprint("a player gets at most % questions in a round", questionsMax)
 		}
 		r.unasked = append(r.unasked, unasked{w.Count(), q.Offered(q.Own).Label, why})
 		return q.Own

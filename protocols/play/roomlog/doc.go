@@ -137,7 +137,7 @@
 // (upto), begins a branch without the later acts. Anyone else's act is done after the last one.
 //
 // With auto, the speed comes from a pace: spans alternates µs of virtual time with the ms that they take. An act ends a pace. The clock
-// then waits up to PaceWait for the next, and runs at num and den wherever it has none.
+// then waits up to paceWait for the next, and runs at num and den wherever it has none.
 //
 // # Tables
 //

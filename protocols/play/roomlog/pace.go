@@ -11,8 +11,8 @@ const (
 	SpanMsMax = 60_000 // ms of room time that one may take
 )
 
-// PaceWait is how long, in µs of room time, a clock at automatic speed waits for a pace before it goes on at its plain speed.
-const PaceWait = 1_500_000
+// paceWait is how long, in µs of room time, a clock at automatic speed waits for a pace before it goes on at its plain speed.
+const paceWait = 1_500_000
 
 // A Pace says how fast each part of a run plays, and where playback stops. It follows from the run's story, which only a simulation knows,
 // so the first driver who has computed it says so in the log. It lasts until someone acts or the room turns to another branch.
@@ -70,7 +70,7 @@ func (r *Room) resume(from sim.Position) {
 	s.playing = true
 	switch p := r.pace; {
 	case p == nil && s.auto:
-		s.wait = PaceWait
+		s.wait = paceWait
 	case p != nil && p.Stops && from.At < p.To:
 		s.stop = sim.Position{At: p.To, Place: All}
 	}

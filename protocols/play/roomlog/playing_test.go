@@ -142,7 +142,7 @@ func TestActingInThePastBeginsABranchUnlessItLostARace(t *testing.T) {
 func TestTheClockFollowsThePaceAndStopsAtItsEnd(t *testing.T) {
 	l := together(t)
 	l.must(2, Entry{Is: "play"})
-	l.later(PaceWait)
+	l.later(paceWait)
 	pace := Entry{Is: "pace", At: saw(0), Spans: []int{1_000, 1000, 900_000, 500}, Hold: true, Upto: l.Len()}
 	l.must(3, pace)
 	for _, step := range [][2]int{{0, 0}, {500_000, 500}, {750_000, 451_000}, {second, 901_000}} {
@@ -158,7 +158,7 @@ func TestTheClockFollowsThePaceAndStopsAtItsEnd(t *testing.T) {
 	l.must(2, crash("n1"))
 	l.stands(at(1_001_000))
 	l.refused(Stale, 3, pace)
-	l.later(PaceWait + second) // nobody has sent a new pace
+	l.later(paceWait + second) // nobody has sent a new pace
 	l.must(0, Entry{Is: "beat"})
 	l.stands(at(1_101_000))
 	l.refused(Malformed, 3, Entry{Is: "pace", At: saw(0), Spans: []int{5, 0}, Upto: l.Len()})

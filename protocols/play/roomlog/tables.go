@@ -4,13 +4,13 @@ import "slices"
 
 // Limits of tables.
 const (
-	SeatsMax   = 16   // of a table
-	AnswersMax = 1000 // of a deal
-	PlayedMax  = 32   // earlier deals that a table keeps
+	seatsMax   = 16   // of a table
+	answersMax = 1000 // of a deal
+	playedMax  = 32   // earlier deals that a table keeps
 )
 
-// TurnTime is how long a player has before others may let the protocol decide for them, in µs of the log's clock.
-const TurnTime = 15_000_000
+// turnTime is how long a player has before others may let the protocol decide for them, in µs of the log's clock.
+const turnTime = 15_000_000
 
 // Tables are the groups in which a room plays a protocol's nodes.
 type Tables struct {
@@ -70,8 +70,8 @@ func (r *Room) split(e *Entry) Void {
 	switch {
 	case e.Of != r.tables.N:
 		return void(Stale, "Someone else changed the tables first.")
-	case e.Do == "" || len(e.Do) > NameMax || e.Limit < 1 || e.Limit > SeatsMax:
-		return void(Malformed, "Tables need a protocol and 1 to %d seats.", SeatsMax)
+	case e.Do == "" || len(e.Do) > NameMax || e.Limit < 1 || e.Limit > seatsMax:
+		return void(Malformed, "Tables need a protocol and 1 to %d seats.", seatsMax)
 	case e.Round < 0:
 		return void(Malformed, "Tables can't start with a negative round.")
 	}
@@ -179,7 +179,7 @@ func (r *Room) deal(e *Entry) Void {
 	}
 	old := t.Deal
 	t.Of, t.Since, t.Deal.Players = r.n, r.t, nil
-	t.Played = append(t.Played[max(0, len(t.Played)+1-PlayedMax):], old)
+	t.Played = append(t.Played[max(0, len(t.Played)+1-playedMax):], old)
 	if e.Keep > 0 { // the kept answers belong to their seats, so nobody moves
 		t.Deal.Answers = old.Answers[:e.Keep:e.Keep]
 		for _, p := range old.Players {
@@ -223,13 +223,13 @@ func (r *Room) choose(e *Entry) Void {
 		return void(Malformed, "A choice needs a question, a seat that someone plays, and an option of at most %d bytes.", NameMax)
 	case len(answers) > 0 && e.Q <= answers[len(answers)-1].Q:
 		return void(Stale, "This question has already been answered.")
-	case len(answers) == AnswersMax:
-		return void(Limit, "This round has reached its limit of %d answers.", AnswersMax)
+	case len(answers) == answersMax:
+		return void(Limit, "This round has reached its limit of %d answers.", answersMax)
 	case e.By == player:
 	case e.Do != "":
 		return void(NoRight, "Only %s can choose for this seat.", r.participant(player).Name)
-	case !r.Absent(player) && max(waited, -waited) < TurnTime: // a clock that was set back must not hold up the table
-		return void(NoRight, "%s has %d seconds to choose.", r.participant(player).Name, TurnTime/1_000_000)
+	case !r.Absent(player) && max(waited, -waited) < turnTime: // a clock that was set back must not hold up the table
+		return void(NoRight, "%s has %d seconds to choose.", r.participant(player).Name, turnTime/1_000_000)
 	}
 	t.Since, t.Deal.Answers = r.t, append(answers, Answer{e.Q, e.Do})
 	return Void{}

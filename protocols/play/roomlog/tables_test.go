@@ -101,7 +101,7 @@ func TestTablesNeedVersion5AndEndWithTheScenario(t *testing.T) {
 		old.refused(Malformed, 1, Entry{Is: is, Do: "saga", Limit: 4, Table: 1})
 	}
 	l := atTables(t, 2, 3)
-	for _, e := range []Entry{{Limit: 3}, {Do: "saga"}, {Do: "saga", Limit: SeatsMax + 1}} {
+	for _, e := range []Entry{{Limit: 3}, {Do: "saga"}, {Do: "saga", Limit: seatsMax + 1}} {
 		e.Is, e.Of = "tables", l.Tables().N
 		l.refused(Malformed, 1, e)
 	}
@@ -184,10 +184,10 @@ func TestARewindAsksNobodyAKeptQuestion(t *testing.T) {
 
 func TestATableKeepsItsLastDeals(t *testing.T) {
 	l := atTables(t, 1, 3)
-	for seed := range int64(PlayedMax + 5) {
+	for seed := range int64(playedMax + 5) {
 		l.must(1, l.about(1, Entry{Is: "deal", Seed: seed}))
 	}
-	if played := l.tableAt(1).Played; len(played) != PlayedMax || played[0].Seed != 4 || played[PlayedMax-1].Seed != PlayedMax+3 {
+	if played := l.tableAt(1).Played; len(played) != playedMax || played[0].Seed != 4 || played[playedMax-1].Seed != playedMax+3 {
 		t.Errorf("got %+v", played)
 	}
 }
@@ -199,14 +199,14 @@ func TestOthersMayOnlySkipASlowOrAbsentPlayer(t *testing.T) {
 	l.refused(Malformed, 2, l.choice(1, 2, 2, "yes"))
 	for q, by := range []int{3, 1} {
 		skip := l.choice(1, q+2, 0, "")
-		l.later(TurnTime - 1)
+		l.later(turnTime - 1)
 		l.refused(NoRight, by, skip)
 		l.later(1)
 		l.refused(NoRight, by, l.choice(1, q+2, 0, "yes"))
 		l.refused(NoRight, 4, skip) // from another table
 		l.must(by, skip)
 	}
-	l.later(TurnTime)
+	l.later(turnTime)
 	old := l.choice(1, 9, 0, "yes")
 	l.refused(NoRight, 4, l.about(1, Entry{Is: "deal"}))
 	l.must(3, l.about(1, Entry{Is: "deal"}))
@@ -220,10 +220,10 @@ func TestOthersMayOnlySkipASlowOrAbsentPlayer(t *testing.T) {
 
 func TestADealHasALimitedNumberOfAnswers(t *testing.T) {
 	l := atTables(t, 1, 1)
-	for q := range AnswersMax {
+	for q := range answersMax {
 		l.must(2, l.choice(1, q, 0, "yes"))
 	}
-	l.refused(Limit, 2, l.choice(1, AnswersMax, 0, "yes"))
+	l.refused(Limit, 2, l.choice(1, answersMax, 0, "yes"))
 }
 
 func TestEveryonePresentIsAtOneTableAndTryingChangesNone(t *testing.T) {
@@ -240,7 +240,7 @@ func TestEveryonePresentIsAtOneTableAndTryingChangesNone(t *testing.T) {
 			return l.about(rapid.IntRange(1, len(l.Tables().All)).Draw(rt, "table"), e)
 		}
 		for range 40 {
-			l.later(TurnTime)
+			l.later(turnTime)
 			before := fmt.Sprint(l.Tables())
 			if l.Try(draw()); fmt.Sprint(l.Tables()) != before {
 				rt.Fatalf("Try changed %s to %v", before, l.Tables())

@@ -15,9 +15,9 @@ import (
 
 // Limits of a lab.
 const (
-	ChecksMax = 30
-	SeedsMax  = 1000
-	PointsMax = 1000
+	checksMax = 30
+	seedsMax  = 1000
+	pointsMax = 1000
 
 	partsMax = 50 // of one check
 )

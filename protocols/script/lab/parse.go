@@ -143,7 +143,7 @@ func (p *parser) header(n int, line string) error {
 		return say.Errorf(testUsage)
 	}
 	c, rest := Check{Name: words[1].String(), Line: n, Secret: words[3].String() == "secret"}, words[4:]
-	if c.Points, err = number(words[2], "points", 0, PointsMax); err != nil {
+	if c.Points, err = number(words[2], "points", 0, pointsMax); err != nil {
 		return err
 	}
 	if !c.Secret {
@@ -156,8 +156,8 @@ func (p *parser) header(n int, line string) error {
 		return say.Errorf("column %d: put the title in double quotes", rest[0].Column)
 	case !scenario.IsBranchName(c.Name):
 		return say.Errorf("column %d: expected a name of up to 40 lowercase letters, digits and hyphens, not %s", words[1].Column, words[1])
-	case len(p.Checks) == ChecksMax:
-		return say.Errorf("too many tests (limit %d)", ChecksMax)
+	case len(p.Checks) == checksMax:
+		return say.Errorf("too many tests (limit %d)", checksMax)
 	case p.fixedSeeds():
 		return say.Errorf("the test with secret seeds must be the last")
 	case len(rest) == 1:
@@ -200,7 +200,7 @@ func (p *parser) also(n int, line string) error {
 func (p *parser) method(c *Check, words []engine.Word, usage string) (rest []engine.Word, err error) {
 	switch method := words[0].String(); {
 	case method == "seeds" && len(words) > 1:
-		c.Seeds, err = number(words[1], "seeds", 1, SeedsMax)
+		c.Seeds, err = number(words[1], "seeds", 1, seedsMax)
 		return words[2:], err
 	case method == "include" && len(words) > 1:
 		in, rest := readInclude(c.Line, words[1:])

@@ -37,8 +37,8 @@ type Bounds struct {
 	Memory   int // in megabytes; 0: the default
 }
 
-// Verbs returns the keywords that can start a line.
-func Verbs() []string {
+// allVerbs returns the keywords that can start a line.
+func allVerbs() []string {
 	return []string{"faults", "timeouts", "ask", "command", "until", "lock", "mistake", "states", "memory", "depth"}
 }
 
@@ -47,7 +47,7 @@ const memoryLeast, memoryMost = 16, 1 << 20
 // Parse parses bounds, allowing only the given keywords, or all if none are given. Errors are of type *scenario.Error.
 func Parse(p *engine.Protocol, text string, verbs ...string) (*Bounds, error) {
 	if len(verbs) == 0 {
-		verbs = Verbs()
+		verbs = allVerbs()
 	}
 	b := &Bounds{}
 	for i, line := range strings.Split(text, "\n") {
