@@ -1,6 +1,6 @@
 // The scenario editor: the run so far as text, which can be edited and rerun. Errors appear at their line as the user types.
 
-import { recordingMax } from "../base/bridge/recording-limits";
+import { recordingMax, scenarioTextMax } from "../base/bridge/text-limits";
 import { fill, h, newId, setText } from "../base/dom/dom";
 import { icon } from "../drawing/draw/index";
 import { Refused } from "../model/engine/failures";
@@ -165,7 +165,7 @@ export class ScenarioEditor {
     this.#text.focus();
     const recording = isRecording(await file.slice(0, maxFileBytes).text());
     if (file.size > (recording ? recordingMax : maxFileBytes)) {
-      this.#showError(new Refused({ line: 0, text: recording ? Say.recordingTooLarge(recordingMax >> 20) : Say.tooLarge(maxFileBytes / 1e6) }));
+      this.#showError(new Refused({ line: 0, text: recording ? Say.recordingTooLarge(recordingMax >> 20) : Say.tooLarge(scenarioTextMax >> 10) }));
       return;
     }
     this.#setText(await file.text());

@@ -82,7 +82,7 @@ func TestAFileIsOpenedAsAScenario(t *testing.T) {
 		return `const files = new DataTransfer(); files.items.add(new File([` + body + `], 'bad-run.txt')); const f = $('.ql-drawer:has(textarea) input[type=file]'); f.files = files.files; f.dispatchEvent(new Event('change'))`
 	}
 	p.run(give(`'x'.repeat(2e6)`))
-	p.until("a file that is too long is refused", `/limit for a scenario is 1 MB/.test($('.ql-drawer:has(textarea) [role=status]').innerText)`)
+	p.until("a file that is too long is refused", `/limit for a scenario is 256 KiB/.test($('.ql-drawer:has(textarea) [role=status]').innerText)`)
 	p.must("the text is as it was", `$('textarea').value.includes('cluster mutex')`)
 	p.run(give(text(counterexample)))
 	p.until("its text is there", `$('textarea').value.includes('cluster twophase') && $('.ql-drawer:has(textarea) [role=status]').hidden`)

@@ -57,7 +57,8 @@ var sharedFiles = map[string][]shared{
 		{name: "spanMsMax", folder: roomlogFolder, goName: "SpanMsMax"},
 		{name: "scenarioMax", folder: "server/rooms/wire", goName: "ScenarioMax"},
 	},
-	"recording-limits.ts": {
+	"text-limits.ts": {
+		{name: "scenarioTextMax", folder: "protocols/scenario", goName: "TextMax"},
 		{name: "recordingMax", folder: "protocols/internal/recording", goName: "BytesMax"},
 	},
 	"coursework-limits.ts": {

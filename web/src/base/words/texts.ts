@@ -41,7 +41,7 @@ export enum Words {
   alsoInAddress = " It is also in the address bar.",
 }
 
-export const tooLarge = (size: Put): string => `That file is too large. The limit for a scenario is ${size} MB.`;
+export const tooLarge = (size: Put): string => `That file is too large. The limit for a scenario is ${size} KiB.`;
 export const recordingTooLarge = (size: Put): string => `That recording is too large. The limit is ${size} MiB.`;
 export const excerpt = (first: Put, last: Put, total: Put): string => `This text is too long to edit here. Showing lines ${first}–${last} of ${total}.`;
 export const onLine = (line: Put): string => `Line ${line}: `;
