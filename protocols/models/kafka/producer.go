@@ -88,7 +88,7 @@ func (n *producer) incarnation() int { return n.id - n.ID.Index() }
 func (n *producer) enqueue(x item, out *engine.Out) {
 	i := n.turn
 	if x.Key != "" {
-		i = int(uint32(pick.Murmur2(x.Key))&0x7fffffff) % len(n.queues)
+		i = pick.Partition(x.Key, len(n.queues))
 	}
 	l := &n.queues[i]
 	l.Waiting = append(l.Waiting, x)
