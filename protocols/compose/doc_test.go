@@ -5,6 +5,7 @@ import (
 	"log"
 
 	"quorumlab/protocols/compose"
+	"quorumlab/protocols/compose/internal/machine"
 	"quorumlab/protocols/scenario"
 )
 
@@ -33,8 +34,8 @@ run 1s
 		log.Fatal(err)
 	}
 	for _, op := range result.Branches[0].Recording().Head().Ops() {
-		_, confirmed := op.Out.(compose.Confirmed)
-		fmt.Println(op.In.(compose.Visit).Route, "confirmed:", confirmed)
+		_, confirmed := op.Out.(machine.Confirmed)
+		fmt.Println(op.In.(machine.Visit).Route, "confirmed:", confirmed)
 	}
 	// Output:
 	// [people.1 api.1 db.n1 db.n2]
