@@ -11,17 +11,18 @@ import (
 	"quorumlab/protocols/scenario"
 	"quorumlab/server/catalog"
 	"quorumlab/server/internal/content/manual"
+	"quorumlab/server/internal/pages"
 	"quorumlab/server/internal/pages/manualpage"
 	"quorumlab/web/docs"
 )
 
 // manualPages returns the pages of the users' manual, the index first.
 var manualPages = sync.OnceValue(func() []manual.Page {
-	pages, err := manual.Read(docs.Files)
+	all, err := manual.Read(docs.Files)
 	if err != nil {
 		panic(err) // the files are embedded
 	}
-	return pages
+	return all
 })
 
 // routeManual adds the manual's pages, their aliases and their pictures.
@@ -41,7 +42,7 @@ func (s *Server) manualPage(w http.ResponseWriter, r *http.Request) {
 	path := cmp.Or(manual.Aliases[r.URL.Path], r.URL.Path)
 	at := slices.IndexFunc(manualPages(), func(p manual.Page) bool { return p.Path == path })
 	if at < 0 {
-		s.notFound(w, r)
+		s.noManualPage(w, r)
 		return
 	}
 	page := manualpage.Page{Document: manualPages()[at]}
@@ -61,6 +62,15 @@ func (s *Server) manualPage(w http.ResponseWriter, r *http.Request) {
 	s.page(w, r, http.StatusOK, page.HTML())
 }
 
+// noManualPage says that a page of the manual doesn't exist, above the list of those that do.
+func (s *Server) noManualPage(w http.ResponseWriter, r *http.Request) {
+	words := &s.words.Failure
+	page := manualpage.Page{Frame: s.reader(r, words.NoPage, words.Instead), Document: manualPages()[0]}
+	page.Document.Top.Title = pages.Put(words.NoPageAt, "path", r.URL.Path)
+	page.Styles, page.Canonical = append(page.Styles, s.files.Manual), ""
+	s.page(w, r, http.StatusNotFound, page.HTML())
+}
+
 func (s *Server) manualPicture(w http.ResponseWriter, r *http.Request) {
 	picture, err := fs.ReadFile(docs.Files, "pictures/"+r.PathValue("name"))
 	if err != nil {
@@ -74,7 +84,7 @@ func (s *Server) manualPicture(w http.ResponseWriter, r *http.Request) {
 // manualNames has the names under which people search for a page of the manual, other than its title and the end of its path.
 var manualNames = map[string]string{
 	manual.Root:                "manual, documentation, user guide",
-	manual.Root + "/changelog": "release notes",
+	manual.Root + "/changelog": "release notes, what's new, what changed",
 	manual.Root + "/python":    "language reference",
 }
 

@@ -56,6 +56,15 @@ func TestEveryUsersPageIsServedListedAndExported(t *testing.T) {
 	}
 }
 
+func TestAWrongAddressInTheManualListsItsPages(t *testing.T) {
+	r := start(t, nil).ask(t, "GET", "/docs/%3Cb%3Eembeding")
+	for _, want := range []string{"There is no page at /docs/&lt;b&gt;embeding.", `href="/docs/embedding"`} {
+		if r.StatusCode != http.StatusNotFound || !strings.Contains(r.body, want) {
+			t.Errorf("got %s, want 404 with %s", r.Status, want)
+		}
+	}
+}
+
 func TestEveryLinkIntoTheManualResolves(t *testing.T) {
 	s := start(t, nil)
 	ids := map[string][]string{} // by path

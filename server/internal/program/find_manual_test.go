@@ -16,6 +16,7 @@ const manualQueries = `
 	embed attributes      /docs/embedding#attributes
 	release grades        /docs/teaching#
 	changelog             /docs/changelog
+	what's new            /docs/changelog
 	language reference    /docs/python
 	documentation         /docs
 `
