@@ -111,7 +111,8 @@ func TestAWayInHasItsOwnLessonsInItsOwnOrder(t *testing.T) {
 func TestAQuestionIsAnsweredWithoutAScript(t *testing.T) {
 	s := rich(t)
 	has(t, s, "/find?q=Who+leads+after+an+elecion%3F", `value="Who leads after an elecion?"`, "Searched for “election” instead of “elecion”.", `href="/lessons/elections"`, "Two majorities share a voter")
-	has(t, s, "/find?q=%3Cscript%3E", `value="&lt;script&gt;"`, "No results.", `href="/lessons"`, `href="/play"`)
+	has(t, s, "/find?q=%3Cscript%3E", `value="&lt;script&gt;"`, `href="/docs/`)
+	has(t, s, "/find?q=%3Czqxj%3E", `value="&lt;zqxj&gt;"`, "No results.", `href="/lessons"`, `href="/play"`)
 	has(t, s, "/find", "Enter a term")
 }
 
