@@ -100,7 +100,7 @@ func TestOnlyTheCommandTestImportsTheRunnerOfNodes(t *testing.T) {
 	root := os.DirFS("../../..")
 	var importers []string
 	err := fs.WalkDir(root, ".", func(path string, entry fs.DirEntry, err error) error {
-		if err != nil || entry.Name() == "node_modules" {
+		if err != nil || entry.Name() == "node_modules" || entry.Name() == "testdata" {
 			return fs.SkipDir
 		}
 		if !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {

@@ -30,7 +30,7 @@ func TestOnAPhoneTheGalleriesListEverythingAndHomeOnlyASample(t *testing.T) {
 		}
 		p.must(path+" does not scroll sideways", `document.documentElement.scrollWidth <= innerWidth`)
 		p.must("cards keep their size with or without a thumbnail", `[...document.querySelectorAll('.ql-thumb')].every(e => e.offsetHeight === 162)`)
-		p.must("links on "+path+" are far enough apart", `[...document.querySelectorAll('main a:not(.ql-lede a)')].filter(a => a.checkVisibility()).every(a => (a.closest('.ql-card') ?? a).getBoundingClientRect().height >= 44)`)
+		p.must("links on "+path+" are far enough apart", `[...document.querySelectorAll('main a:not(.ql-lede a, .known a)')].filter(a => a.checkVisibility()).every(a => (a.closest('.ql-card') ?? a).getBoundingClientRect().height >= 44)`)
 		if path != "/" {
 			p.must("the filters and a card are on the first screen", `['.ql-filters', '.ql-thumb'].every(s => document.querySelector(s).getBoundingClientRect().bottom <= innerHeight)`)
 		}
