@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"sync"
 	"testing"
 
@@ -33,11 +34,22 @@ type Fixture struct {
 	Dir     string // a temporary folder
 	Program string // the path of the quorumlab binary
 
+	mu       sync.Mutex
 	cleanups []func()
 }
 
 // Cleanup registers a function to call after the last test. The last one registered is called first.
-func (f *Fixture) Cleanup(cleanup func()) { f.cleanups = append(f.cleanups, cleanup) }
+func (f *Fixture) Cleanup(cleanup func()) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.cleanups = append(f.cleanups, cleanup)
+}
+
+func (f *Fixture) cleanUp() {
+	for _, cleanup := range slices.Backward(f.cleanups) {
+		cleanup()
+	}
+}
 
 // Main builds the program, calls Setup, runs the tests and exits. If a prerequisite is missing, it runs only
 // TestPrerequisites, whichever tests were selected, and that test skips or fails for all of them.
@@ -75,11 +87,8 @@ func (s *Suite) run(m *testing.M) (int, error) {
 	if err := programtest.Build(f.Program); err != nil {
 		return 0, err
 	}
-	err = s.Setup(f)
-	for _, cleanup := range f.cleanups {
-		defer cleanup()
-	}
-	if err != nil {
+	defer f.cleanUp()
+	if err := s.Setup(f); err != nil {
 		return 0, err
 	}
 	return m.Run(), nil
