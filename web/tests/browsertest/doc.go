@@ -31,6 +31,8 @@
 //   - Playback continues between a test's steps, up to four times as fast while the test waits. Wait for the state in
 //     which it stops. To act in the middle of it, open the page with inLockstep(sight), so that it advances only while
 //     until finds its condition false. Rooms follow the server's clock, so they can't use this.
+//   - To save CPU time, playback is drawn about 12 times a second and fades end at once. Both are as readers see them in a
+//     sight with films, in a full browser, and with -late.
 //   - To watch every frame, use everyFrame(watch). A loop of requestAnimationFrame never settles.
 //   - Start a test's server before its tabs, and stop it with t.Cleanup, not defer. A tab that outlives its server may
 //     poll it, and the refused request fails the test.

@@ -29,6 +29,7 @@ func instruments(t testing.TB, s sight) string {
 	}
 	return testkit.Instrument(testkit.Timing{
 		FrameDelay: delay(*frameDelay), EngineDelay: delay(*engineDelay), FastForward: true, Lockstep: s.lockstep,
+		FewFrames: !*late && !s.films && !s.calm && !usesFullBrowser(t),
 	})
 }
 

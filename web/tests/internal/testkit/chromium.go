@@ -22,6 +22,18 @@ import (
 	"quorumlab/web/tests/internal/browserpath"
 )
 
+// shortLivedPages tells V8 to skip work that pays only in a page that stays open for longer than a test's.
+var shortLivedPages = []string{
+	// WebAssembly functions run fifteen times as long before they are optimised, which was a third of the work of opening a page.
+	"--wasm-tiering-budget=200000000",
+	// Only the functions that run are validated. The tests of package wasm validate whole modules.
+	"--wasm-lazy-validation",
+	"--no-maglev",
+	// Garbage is collected rarely and on one thread, and compiled code is kept.
+	"--min-semi-space-size=16", "--initial-old-space-size=256", "--single-threaded-gc", "--no-incremental-marking",
+	"--no-memory-reducer", "--no-flush-bytecode", "--no-flush-liftoff-code",
+}
+
 // StartChromium starts a browser for the fixture's lifetime, with flags that save CPU time and that no page can
 // observe. Benchmarks of the engines must not use it.
 func (f *Fixture) StartChromium(more ...chromedp.ExecAllocatorOption) (context.Context, error) {
@@ -34,9 +46,9 @@ func (f *Fixture) StartChromium(more ...chromedp.ExecAllocatorOption) (context.C
 		chromedp.Flag("disable-gpu", true),
 		// A full browser would draw a tab strip and a toolbar in every window.
 		chromedp.Flag("kiosk", true),
-		// WebAssembly functions run fifteen times as long before V8 optimises them. A test closes its page before
-		// optimising pays, and it was a third of the work of opening one.
-		chromedp.Flag("js-flags", "--wasm-tiering-budget=200000000"),
+		// Frames are then not copied between processes.
+		chromedp.Flag("in-process-gpu", true),
+		chromedp.Flag("js-flags", strings.Join(shortLivedPages, " ")),
 	)...)
 	if err == nil {
 		f.Cleanup(stop)

@@ -16,11 +16,23 @@ const jumpsPerCheck = 4;
 /** How far playback moves between two checks in lockstep. This is also less than 100 ms. */
 const stepMs = 90;
 
+/** The pause between frames of playback in real time. With the frame itself, this is less than 100 ms too. */
+const restMs = 65;
+
 interface Lab extends Element {
   readonly figure?: { readonly player?: { readonly playing: boolean } };
+  readonly room?: { readonly state: { readonly running: boolean } };
 }
 
-const isPlaying = (): boolean => [...document.querySelectorAll<Lab>("quorum-lab")].some((lab) => lab.figure?.player?.playing);
+const labs = (): Lab[] => [...document.querySelectorAll<Lab>("quorum-lab")];
+const isPlaying = (): boolean => labs().some((lab) => lab.figure?.player?.playing);
+
+let isFastForwarding = (): boolean => false;
+
+/** How long the next frame can wait, in ms. At 60 frames a second, a figure that plays keeps a core busy. */
+export function frameRestMs(): number {
+  return !isFastForwarding() && (isPlaying() || labs().some((lab) => lab.room?.state.running)) ? restMs : 0;
+}
 
 /** Makes playback and animations take fewer frames while a test only waits for them. */
 export function installFastForward(): void {
@@ -34,6 +46,7 @@ export function installFastForward(): void {
       inRoom = true;
     }
   };
+  isFastForwarding = () => waits > 0 && !inRoom;
   const jump = (): void => {
     if (isPlaying()) {
       if (playbackJumps === 0) return;
@@ -43,7 +56,7 @@ export function installFastForward(): void {
   };
   performance.now = () => now() + skippedMs;
   window.requestAnimationFrame = (callback) => request((time) => {
-    if (waits > 0 && !inRoom && time !== lastFrame) jump();
+    if (isFastForwarding() && time !== lastFrame) jump();
     lastFrame = time;
     callback(time + skippedMs);
   });

@@ -31,19 +31,31 @@ type Timing struct {
 	// Lockstep lets playback advance only between two checks of [Page.Until], so that a busy machine can't make a test
 	// miss a passing state. It overrides FastForward, and is not for rooms.
 	Lockstep bool
+	// FewFrames draws playback about 12 times a second at its usual speed, and ends the site's fades at once.
+	FewFrames bool
 }
+
+// noFades sets the durations of web/styles/tokens.css to zero. A fade restyles and repaints the page in each of its frames.
+const noFades = `{
+	const sheet = new CSSStyleSheet();
+	sheet.replaceSync(':root, quorum-lab { --fast: 0s !important; --step: 0s !important; --fade: 0s !important }');
+	document.adoptedStyleSheets.push(sheet);
+}`
 
 // Instrument returns the script that defines [Helpers] and settled(), which a [Page] waits for. Give it to [Prepare]:
 // it sees only the work that begins after it has run.
 func Instrument(timing Timing) string {
-	script := `const requestFrame = requestAnimationFrame.bind(window);`
+	script := `const requestFrame = requestAnimationFrame.bind(window), clock = ` + clockModule() + `, late = ` + lateModule() + `;`
 	switch {
 	case timing.Lockstep:
-		script += clockModule() + `.installLockstep();`
+		script += `clock.installLockstep();`
 	case timing.FastForward:
-		script += clockModule() + `.installFastForward();`
+		script += `clock.installFastForward();`
 	}
-	script += fmt.Sprintf(`%s.install(%d, %d);`, lateModule(), timing.FrameDelay.Milliseconds(), timing.EngineDelay.Milliseconds())
+	if timing.FewFrames {
+		script += `late.delayFrames(clock.frameRestMs);` + noFades
+	}
+	script += fmt.Sprintf(`late.install(%d, %d);`, timing.FrameDelay.Milliseconds(), timing.EngineDelay.Milliseconds())
 	return `if (!window.settled) {` + script + Helpers + settledModule() + `.install(requestFrame) }`
 }
 

@@ -2,8 +2,8 @@
 
 const later = window.setTimeout.bind(window);
 
-/** Callbacks still share a frame and keep their order. */
-function delayFrames(ms: number): void {
+/** delayMs is asked before each frame. Callbacks still share a frame and keep their order. */
+export function delayFrames(delayMs: () => number): void {
   const request = requestAnimationFrame, waiting = new Map<number, FrameRequestCallback>();
   let lastId = 0, scheduled = false;
   const frame = (now: number): void => {
@@ -16,8 +16,9 @@ function delayFrames(ms: number): void {
       }
     }
   };
+  const schedule = (ms: number): unknown => (ms > 0 ? later(() => request(frame), ms) : request(frame));
   window.requestAnimationFrame = (callback) => {
-    if (!scheduled) later(() => request(frame), ms);
+    if (!scheduled) schedule(delayMs());
     scheduled = true;
     waiting.set(++lastId, callback);
     return lastId;
@@ -34,6 +35,6 @@ function delayEngines(ms: number): void {
 }
 
 export function install(frameMs: number, engineMs: number): void {
-  if (frameMs > 0) delayFrames(frameMs);
+  if (frameMs > 0) delayFrames(() => frameMs);
   if (engineMs > 0) delayEngines(engineMs);
 }

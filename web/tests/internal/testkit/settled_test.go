@@ -216,6 +216,14 @@ func TestSettled(t *testing.T) {
 		p.Until("waiting skips time", skipped+` > 400`)
 	})
 
+	t.Run("draws few frames of playback, and none of a fade", func(t *testing.T) {
+		p, _ := heldPage(t, browser, Timing{FewFrames: true})
+		p.Run(play + `window.times = []; (function watch() { times.push(performance.now()); requestAnimationFrame(watch) })()`)
+		p.Until("playback has gone on", `times.length > 6`)
+		p.Must("it rested between frames", `times[6] - times[1] > 5 * 60`)
+		p.Must("fades take no time", `getComputedStyle(lab).getPropertyValue('--fade') === '0s'`)
+	})
+
 	t.Run("shows a slow test each passing state in lockstep", func(t *testing.T) {
 		p, _ := heldPage(t, browser, Timing{Lockstep: true})
 		const passing = `played > 200 && played < 300`
