@@ -8,7 +8,7 @@ import (
 )
 
 // promises maps each claim in the lists of web/docs/users/teaching.md, by its first words, to the tests that verify it:
-// with test clients if the server enforces the claim, and in a browser if a page does.
+// with test clients if the server enforces the claim, and with the page's own code if a page does.
 var promises = map[string]string{
 	"Answers are hidden":  "TestAnswersCountUpToTheClosingAndNobodySeesThemBefore",
 	"Permissions":         "TestTheServerEnforcesOnlyMeWhateverAClientSends TestALockedKindOfActionIsRejectedForAllButTheTeacher TestTheTeacherHandsControlToOneSeveralOrAllAndTakesItBack",
@@ -29,7 +29,7 @@ var promises = map[string]string{
 	"The server stops":          "TestWhatIsDoneWhileTheServerIsAwayIsDoneOnceWhenItIsBack",
 	"The server’s writes stall": "TestStalledWritesAreReportedAndActionsApplyAfterward",
 	"The server’s disk is full": "TestOnAFullDiskWhatIsNewIsRefusedUntilThereIsSpace",
-	"A device gets out of sync": "TestAScreenThatDiffersComputesItsRunAnew TestWhoseHashFewerHaveIsTold",
+	"A device gets out of sync": "TestTheFiguresOfARoomShowTheSameRun TestAScreenThatStillDiffersHasAReportThatIsJudgedNatively TestWhoseHashFewerHaveIsTold",
 
 	"An action takes effect":          "TestKilledAtAnyMomentNoActThatSomebodySawIsLostAndNoneCountsTwice",
 	"Rooms survive a server restart":  "TestWhoHasAnsweredAndTriedIsKnownAgainAfterARestart TestARoomOutlivesWhateverHappensToOneOfItsServers",
@@ -46,7 +46,7 @@ var promises = map[string]string{
 
 func TestEachClaimInTheTeachersManualHasATest(t *testing.T) {
 	tests := map[string]bool{}
-	for _, pattern := range []string{"../rooms/*/*_test.go", "../internal/*/*_test.go", "../servertest/*/*_test.go", "../*/*_test.go", "../../protocols/play/roomlog/*_test.go", "../../web/tests/browsertest/*_test.go", "*_test.go"} {
+	for _, pattern := range []string{"../rooms/*/*_test.go", "../internal/*/*_test.go", "../servertest/*/*_test.go", "../*/*_test.go", "../../protocols/play/roomlog/*_test.go", "../../web/tests/*/*_test.go", "*_test.go"} {
 		files, err := filepath.Glob(pattern)
 		if err != nil || len(files) == 0 {
 			t.Fatalf("%s: %v", pattern, err)

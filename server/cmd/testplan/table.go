@@ -258,7 +258,7 @@ func suites() []suite {
 		{name: "browser-player", pkg: browser, tests: []string{
 			"against_test.go", "aids_test.go", "branches_test.go", "calls_test.go", "clients_test.go", "clocks_test.go", "compare_test.go", "configuration_test.go",
 			"consistency_test.go", "engine_test.go", "hands_test.go", "looks_test.go", "bulk_traffic_test.go", "modules_test.go", "outcomes_test.go", "planned_actions_test.go", "player_test.go",
-			"lost_writes_test.go", "regions_test.go", "run_again_test.go", "runs_test.go", "safari_test.go", "scenario_test.go", "search_test.go", "slow_test.go", "smooth_test.go",
+			"lost_writes_test.go", "regions_test.go", "run_again_test.go", "safari_test.go", "scenario_test.go", "search_test.go", "slow_test.go", "smooth_test.go",
 			"player_layout_test.go", "protocol_sandbox_test.go", "spacetime_test.go", "stage_test.go", "story_test.go", "traces_test.go", "transactions_test.go",
 			"recording_test.go", "slow_frames_test.go", "starters_test.go",
 		}},

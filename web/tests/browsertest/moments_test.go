@@ -81,17 +81,3 @@ func TestWhatWasDoneAfterTheMomentSeenIsNotInTheBranchThatBeginsThere(t *testing
 		p.until("the other future begins with it, too", `lab.room.view?.session.branch === 'b1' && `+crashed)
 	}
 }
-
-func TestAnAttemptIsJudgedWithoutAnybodyWatchingItToItsEnd(t *testing.T) {
-	t.Parallel()
-	p := openRoom(t, map[string]any{"name": "Ms Okafor", "scenario": "cluster twophase nodes=3 seed=7\ncommand n1 begin tx=t1 from=n2.alice to=n3.bob amount=40\n", "at": []int{15_000}, "can": 1})
-	teacher, ana := teach(t, p, desktop), joinRoom(t, p.Code, "Ana", phone)
-	teacher.asks(`challenge('blocked n2 >= 5s', 'crash=1', 0)`)
-	ana.until("there is something to try", `lab.room.challenges.length === 1`)
-	ana.asks(`try(1)`)
-	ana.until("the attempt begins", `lab.room.trying?.c === 1`)
-	ana.run(`lab.figure.act('crash n1')`)
-	ana.until("she has reached it with one action", `lab.room.trying.goal && lab.room.trying.acts === 1`)
-	ana.must("she has not watched five seconds", `lab.room.view.t < 1_000_000`)
-	teacher.until("the teacher sees it, and it was checked", `lab.room.challenges[0].tries.some(t => t.p === 2 && t.goal && t.checked)`)
-}

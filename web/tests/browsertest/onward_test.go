@@ -3,7 +3,6 @@ package browsertest
 import (
 	"archive/zip"
 	"bytes"
-	"fmt"
 	"io"
 	"strings"
 	"testing"
@@ -62,58 +61,6 @@ func TestAClassGoesOnFromRaftToTwoPhaseCommitWithItsPhonesAndItsScreen(t *testin
 	if is := same(t, append(all, late)...); is != was {
 		t.Errorf("turned back to the first part they show %+v, not %+v", is, was)
 	}
-}
-
-// The engines of two-phase commit don't have Raft: the page goes on with others.
-func TestWhoIsAwayOrTriesSomethingAloneWhenTheClassGoesOnArrivesThere(t *testing.T) {
-	t.Parallel()
-	p := openRoom(t, map[string]any{"name": "Ms Okafor", "scenario": "cluster twophase nodes=3 seed=7\n", "at": []int{100_000}, "can": 3})
-	teacher := teach(t, p, desktop)
-	ana, w := joinByWire(t, p.Code, "Ana")
-	ben := joinRoom(t, p.Code, "Ben", phone)
-	teacher.asks(`challenge('crashed n1', 'crash=1', 4)`)
-	ben.until("there is something to try", `lab.room.challenges.length === 1`)
-	ben.asks(`try(1)`)
-	ben.until("the attempt begins", `lab.room.trying?.c === 1`)
-	w.cut(true)
-	ana.until("the page says that it is cut off", `lab.room.line.is === 'lost'`)
-	ana.run(`window.done = null; lab.room.act('crash n2').then(why => window.done = why ?? 'done')`)
-	ana.until("the act waits", `lab.room.sent[0]?.is === 'waits'`)
-
-	goOn(t, p, "cluster raft nodes=3 seed=5\n")
-	ben.until("nobody tries what is left behind", `!lab.room.trying && lab.room.challenges.length === 0`)
-	w.cut(false)
-	all := []*tab{teacher, ana, ben}
-	for _, p := range all {
-		p.until("Raft is there", `lab.room.view?.session.decl.name === 'raft' && lab.room.line.is === 'well'`)
-	}
-	ana.until("what she did was for the other cluster", `window.done && window.done !== 'done'`)
-	same(t, all...)
-	teacher.asks(`until('leader')`)
-	for _, p := range all {
-		p.until("there is a leader", `lab.room.view.frame.nodes.some(n => n.status === 'leader')`)
-	}
-	same(t, all...)
-}
-
-func TestWhatIsDoneWhileASlowPageComesToTheNextRunIsInItsRunToo(t *testing.T) {
-	t.Parallel()
-	p := openRoom(t, map[string]any{"name": "Ms Okafor", "scenario": "cluster twophase nodes=3 seed=7\n", "can": 3})
-	teacher, ana := teach(t, p, desktop), joinRoom(t, p.Code, "Ana", phone)
-	same(t, teacher, ana)
-	slow := ana.unsettled()
-	slow.run(`const {engine} = lab.figure, ask = engine.ask, there = new Promise(go => window.go = go);
-		engine.ask = async (module, request) => { const answer = await ask.call(engine, module, request); if (/^join /.test(request)) window.slow = true, await there; return answer }`)
-	goOn(t, p, "cluster mutex seed=5\n")
-	slow.until("Ana's page is at the next run", `window.slow`)
-	teacher.until("the teacher has it", `lab.room.view.decl.name === 'mutex' && lab.room.line.is === 'well'`)
-	teacher.asks(`act('pause n2')`)
-	teacher.until("it is done", `lab.room.deeds.length > 0`)
-	done := get[int](teacher, `lab.room.deeds.at(-1).n`)
-	slow.until("she has heard of the action", fmt.Sprintf(`lab.room.state.n >= %d`, done))
-	slow.run(`go()`)
-	ana.until("it is in her run", `lab.room.view.decl.name === 'mutex' && lab.room.deeds.some(d => d.line === 'pause n2')`)
-	same(t, teacher, ana)
 }
 
 // goOn lets a room go on as its teacher would at another device.

@@ -180,19 +180,6 @@ func TestThreeScreensOfARoomShowTheSameRun(t *testing.T) {
 	}
 }
 
-func TestWhatFollowsAnActionWithinItsMomentIsSeenByWhoWasThereAndWhoComesLater(t *testing.T) {
-	t.Parallel()
-	p := openRoom(t, map[string]any{"name": "Ms Okafor", "scenario": "cluster mutex seed=1\nload n1,n2,n3 acquire every=20ms\n", "at": []int{100_000}})
-	teacher := teach(t, p, desktop)
-	teacher.asks(`seek([100000, 0])`) // before the command that the load gives then
-	same(t, teacher)
-	teacher.asks(`act('pause n1')`)
-	same(t, teacher)
-	teacher.asks(`seek([100000])`)
-	same(t, teacher, joinRoom(t, p.Code, "Ana", desktop))
-	teacher.must("the command has come", `(v => v.run.event(v.k).k !== 'action' && v.run.timeOf(v.k) === 100000)(lab.room.view)`)
-}
-
 func TestWhoWasCutOffIsInStepAgainAndWhatHeDidMeanwhileCounts(t *testing.T) {
 	t.Parallel()
 	p := openRoom(t, map[string]any{"name": "Ms Okafor", "scenario": election, "can": 3})
@@ -257,34 +244,6 @@ func TestEverybodyFollowsWhereTheTeacherTurns(t *testing.T) {
 	}
 }
 
-func TestThreeOwnersHoldAnElectionByHand(t *testing.T) {
-	t.Parallel()
-	scenario := "cluster raft nodes=3 timers=timeouts seed=5\nmanual n1 on\nmanual n2 on\nmanual n3 on\n"
-	p := openRoom(t, map[string]any{"name": "Ms Okafor", "scenario": scenario, "at": []int{1000}, "can": 1, "rules": []string{"adopt"}})
-	teacher := teach(t, p, desktop)
-	var owners []*tab
-	for i, name := range []string{"Ana", "Ben", "Cleo"} {
-		tab := joinRoom(t, p.Code, name, phone)
-		teacher.asks(fmt.Sprintf(`own('n%d', %d)`, i+1, i+2))
-		tab.until("the node is his", fmt.Sprintf(`lab.room.mine[0]?.node.id === 'n%d'`, i+1))
-		owners = append(owners, tab)
-	}
-	ana, ben := owners[0], owners[1]
-	ana.asks(`act('fire n1 election-timeout')`)
-	ben.until("the vote that is asked for comes", `lab.room.mine[0].letters.some(l => l.kind === 'MsgVote')`)
-	ana.until("Ana sees it, too", `lab.room.view.frame.wire?.some(m => m.to === 'n2')`)
-	if why := get[string](ana, `(async () => (await lab.room.act('deliver ' + lab.room.view.frame.wire.find(m => m.to === 'n2').m)) ?? '')()`); why == "" {
-		t.Error("Ana has delivered a message to Ben's node")
-	}
-	ben.asks(`act('deliver ' + lab.room.mine[0].letters.find(l => l.kind === 'MsgVote').m)`)
-	ana.until("the answer comes", `lab.room.mine[0].letters.some(l => l.kind === 'MsgVoteResp')`)
-	ana.asks(`act('deliver ' + lab.room.mine[0].letters.find(l => l.kind === 'MsgVoteResp').m)`)
-	for _, p := range append(owners, teacher) {
-		p.until("n1 leads", `lab.room.view.frame.nodes.find(n => n.id === 'n1').status === 'leader'`)
-	}
-	same(t, append(owners, teacher)...)
-}
-
 // What needs a secure context is missing under http and a name: random UUIDs, digests, the clipboard.
 func TestARoomWorksWhereBrowsersSeeNoSecureContext(t *testing.T) {
 	t.Parallel()
@@ -313,73 +272,6 @@ func TestARoomWorksWhereBrowsersSeeNoSecureContext(t *testing.T) {
 	ana.inRoom()
 	ana.asks(`act('crash n1')`)
 	ana.until("what was done is seen", `lab.room.view.frame.nodes.some(n => n.flags?.includes('crashed'))`)
-}
-
-func TestAnAttemptOfOneIsShownToAll(t *testing.T) {
-	t.Parallel()
-	p := openRoom(t, map[string]any{"name": "Ms Okafor", "scenario": election, "at": []int{100_000}, "can": 1})
-	teacher := teach(t, p, desktop)
-	ana, w := joinByWire(t, p.Code, "Ana")
-	ben := joinRoom(t, p.Code, "Ben", phone)
-	teacher.asks(`challenge('leader n3', 'crash=2', 4)`)
-	ana.until("there is something to try", `lab.room.challenges.length === 1`)
-
-	// It needs no connection.
-	w.cut(true)
-	ana.until("the page says that it is cut off", `lab.room.line.is === 'lost'`)
-	ana.asks(`try(1)`)
-	ana.until("the attempt begins", `lab.room.trying?.c === 1`)
-	if no := get[string](ana, `lab.figure.act('crash n1').then(e => e?.message ?? '')`); no != "" {
-		t.Fatalf("the attempt refuses a crash: %s", no)
-	}
-	ben.must("nobody else sees it", `!lab.room.view.frame.nodes.some(n => n.flags?.includes('crashed'))`)
-	w.cut(false)
-	teacher.until("the teacher sees how far she is", `lab.room.challenges[0].tries.some(t => t.p === 2 && t.acts === 1)`)
-
-	teacher.asks(`openTry(1, 2)`)
-	teacher.until("the teacher sees her attempt", `lab.room.trying?.p === 2 && lab.room.trying.acts === 1`)
-	teacher.asks(`present()`)
-	ana.run(`lab.room.follow()`)
-	for _, p := range []*tab{teacher, ana, ben} {
-		p.until("all see it", `lab.room.view?.session.branch === 'b1' && lab.room.view.frame.nodes.find(n => n.id === 'n1').flags?.includes('crashed')`)
-	}
-	same(t, teacher, ana, ben)
-}
-
-func TestWhatIsSaidOfAnAttemptCountsOnceTheTeachersBrowserHasRunIt(t *testing.T) {
-	t.Parallel()
-	p := openRoom(t, map[string]any{"name": "Ms Okafor", "scenario": election, "at": []int{100_000}, "can": 1})
-	teacher, ana, ben := teach(t, p, desktop), joinRoom(t, p.Code, "Ana", phone), joinRoom(t, p.Code, "Ben", phone)
-	teacher.asks(`challenge('crashed n1', 'crash=2', 4)`)
-	ben.run(`const send = WebSocket.prototype.send;
-		WebSocket.prototype.send = function (text) { return send.call(this, text.replace(/"m":"try".*"goal":\K?false/, m => m.replace('"goal":false', '"goal":true'))); }`)
-	for node, who := range map[string]*tab{"n1": ana, "n2": ben} {
-		who.until("there is something to try", `lab.room.challenges.length === 1`)
-		who.asks(`try(1)`)
-		who.until("the attempt begins", `lab.room.trying?.c === 1`)
-		if no := get[string](who, `lab.figure.act('crash `+node+`').then(e => e?.message ?? '')`); no != "" {
-			t.Fatalf("the attempt refuses a crash: %s", no)
-		}
-	}
-	teacher.until("both are checked", `lab.room.challenges[0].tries.filter(t => t.checked).length === 2`)
-	teacher.must("one has reached the goal, the other has only said so", `lab.room.challenges[0].tries.map(t => t.p + ' ' + t.goal).sort().join() === '2 true,3 false'`)
-	teacher.must("the teacher's figure shows the room", `lab.room.following && !lab.room.trying`)
-}
-
-func TestAScreenThatDiffersComputesItsRunAnew(t *testing.T) {
-	t.Parallel()
-	p := openRoom(t, map[string]any{"name": "Ms Okafor", "scenario": election, "can": 1})
-	teacher, ana, ben := teach(t, p, desktop), joinRoom(t, p.Code, "Ana", phone), joinRoom(t, p.Code, "Ben", phone)
-	same(t, teacher, ana, ben)
-	ben.run(`const send = WebSocket.prototype.send; let lies = true;
-		WebSocket.prototype.send = function (text) {
-			if (lies && text.includes('"m":"hash"')) { lies = false; text = text.replace(/"x":"\w+"/, '"x":"0123456789abcdef"'); }
-			return send.call(this, text);
-		}`)
-	teacher.asks(`act('crash n1')`)
-	ben.until("his run was computed again, and is the others'", `lab.room.agreement.is === 'healed'`)
-	same(t, teacher, ana, ben)
-	ana.must("nobody else has heard of it", `lab.room.agreement.is === 'same'`)
 }
 
 func TestAScreenThatStillDiffersHasAReportThatIsJudgedNatively(t *testing.T) {

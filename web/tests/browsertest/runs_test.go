@@ -8,23 +8,6 @@ import (
 func BenchmarkRunModel(b *testing.B) {
 	p := open(b, "/healthz", sight{width: 800, height: 600, theme: "light"})
 	for range b.N {
-		b.ReportMetric(get[float64](p, script(b, "runs.ts", "runs")+`; runs.queryTime()`), "query-ms")
-	}
-}
-
-// TestThePagesModelOfARun checks what runs.ts promises, each promise a test of its own.
-func TestThePagesModelOfARun(t *testing.T) {
-	t.Parallel()
-	p := open(t, "/healthz", sight{width: 800, height: 600, theme: "light"})
-	found := get[map[string][]string](p, script(t, "runs.ts", "runs")+`; runs.found()`)
-	if len(found) == 0 {
-		t.Fatal("nothing was promised")
-	}
-	for promise, faults := range found {
-		t.Run(promise, func(t *testing.T) {
-			for _, f := range faults {
-				t.Error(f)
-			}
-		})
+		b.ReportMetric(get[float64](p, script(b, "../modeltest/runs.ts", "runs")+`; runs.queryTime()`), "query-ms")
 	}
 }

@@ -47,11 +47,13 @@ func startSite(t *testing.T) site {
 		"__MODULE_OF__":   strconv.Quote(string(modules)),
 		"__BRIDGE__":      strconv.Itoa(bridge.Version),
 		// The page has no build of its own, so a client loads the room's engines from the server's /builds.
-		"__BUILD__":      `""`,
-		"__WORKER_URL__": `""`,
+		"__BUILD__":        `""`,
+		"__WORKER_URL__":   `""`,
+		"__CONFIGURABLE__": `""`,
 	}
 	files := testkit.Bundle(t, api.BuildOptions{
 		EntryPoints: []string{"harness/page.ts"}, Format: api.FormatIIFE, GlobalName: "page", Define: defines,
+		Loader: map[string]api.Loader{".css": api.LoaderText},
 	})
 	must(os.WriteFile(page, files[0].Contents, 0o600))
 	return site{address, control, page}

@@ -1,4 +1,4 @@
-// A participant's browser without a DOM. Each device has its own copy of the site's code, storage, sockets and WebAssembly
+// A participant's browser, without a DOM unless viewer.ts adds one. Each device has its own copy of the site's code, storage, sockets and WebAssembly
 // engines, and talks to a real server. All run in one thread, so a test reads and calls their clients directly.
 // runWithDevices in harness_test.go starts a script that uses them.
 
@@ -26,15 +26,21 @@ export async function restartServer(): Promise<void> {
 }
 
 export class Device {
-  readonly network: Network = { online: true, drops: () => false, onTraffic: () => undefined, requests: 0, connections: 0 };
+  readonly network: Network = { online: true, drops: () => false, alters: (frame) => frame, onTraffic: () => undefined, requests: 0, connections: 0 };
   /** The engine failures that this device's clients have reported. */
   readonly failures: { readonly why: unknown; readonly retry: () => void }[] = [];
   readonly #storage = { localStorage: new MemoryStorage(), sessionStorage: new MemoryStorage() };
   #window = new EventTarget();
   #unloaded = new AbortController();
   #sleptMs = 0;
+  readonly #sockets = new Set<Socket>();
   /** The code of the page that is loaded now. */
-  page = this.#load();
+  page: typeof Page;
+
+  /** moreGlobals: what its pages get besides, or instead of, the usual globals. */
+  constructor(private readonly moreGlobals: object = {}) {
+    this.page = this.#load();
+  }
 
   /** Connects a client of a class from this.page, and waits until it has folded the log. */
   async enter<C extends RoomClient>(
@@ -54,6 +60,16 @@ export class Device {
   setOnline(online: boolean): void {
     this.network.online = online;
     this.#window.dispatchEvent(new Event(online ? "online" : "offline"));
+  }
+
+  /** Breaks its connections, and refuses new ones until mend. Unlike with setOnline, the page is not told. */
+  cut(): void {
+    this.network.online = false;
+    for (const socket of this.#sockets) socket.close();
+  }
+
+  mend(): void {
+    this.network.online = true;
   }
 
   /** Moves the device's clock forward, as sleep does. No timer fires early. */
@@ -88,7 +104,7 @@ export class Device {
   }
 
   #load(): typeof Page {
-    const { network } = this, { signal } = this.#unloaded, address = new URL(server);
+    const { network } = this, sockets = this.#sockets, { signal } = this.#unloaded, address = new URL(server);
     const now = (): number => Date.now() + this.#sleptMs;
     return runInNewContext(`${pageCode}; page`, {
       ...commonGlobals(address, signal),
@@ -105,6 +121,7 @@ export class Device {
       WebSocket: class extends Socket {
         constructor(url: string, protocol: string) {
           super(url, protocol, network);
+          sockets.add(this);
         }
       },
       Worker: class extends InlineWorker {
@@ -114,6 +131,7 @@ export class Device {
           signal.addEventListener("abort", () => this.terminate());
         }
       },
+      ...this.moreGlobals,
     }, pageFile) as typeof Page;
   }
 }

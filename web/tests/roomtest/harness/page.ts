@@ -15,3 +15,6 @@ export { openTables } from "../../../src/assembly/room/tables-opening";
 export * as passes from "../../../src/clients/room-client/passes";
 export * as ready from "../../../src/clients/room-client/ready";
 export * as records from "../../../src/assembly/room/records";
+
+/** It needs a DOM, so it loads on demand. */
+export const withFigure = (): Promise<typeof import("./figure")> => import("./figure");

@@ -1,7 +1,7 @@
 // The part of WebSocket (RFC 6455) that a room's connection uses. Node has its own only from version 22.
 
 import { get, type Stream } from "node:http";
-import type { FromServer } from "../../../src/clients/room-client/frames";
+import type { FromClient, FromServer } from "../../../src/clients/room-client/frames";
 
 const opcodes = { continuation: 0, text: 1, close: 8, ping: 9, pong: 10 } as const;
 const states = { connecting: 0, open: 1, closed: 3 } as const;
@@ -12,6 +12,8 @@ export interface Network {
   online: boolean;
   /** Decides whether a frame from the server is lost. */
   drops: (frame: FromServer) => boolean;
+  /** Returns the frame that the server gets in place of one that the device sends. */
+  alters: (frame: FromClient) => FromClient;
   /** Called when a frame or an HTTP request has left, and when a response is about to arrive. */
   onTraffic: () => void;
   /** How many HTTP requests are in flight, including those of pages that were left. */
@@ -42,7 +44,7 @@ export class Socket extends EventTarget {
   }
 
   send(text: string): void {
-    this.#write(opcodes.text, new TextEncoder().encode(text));
+    this.#write(opcodes.text, new TextEncoder().encode(JSON.stringify(this.network.alters(JSON.parse(text) as FromClient))));
     queueMicrotask(() => this.network.onTraffic());
   }
 

@@ -1,0 +1,3 @@
+import { found } from "./runs";
+
+console.log(JSON.stringify(found()));
