@@ -14,7 +14,7 @@ import (
 // The runtime finds these tables through a header in the module's data (runtime.pcHeader), and for each function an entry
 // (runtime._func) that says where its tables begin; 0 stands for none. Tables are shared: what another one needs stays.
 
-// The layout of Go 1.20 to 1.26. Offsets are in bytes.
+// The layout of Go 1.20 to 1.27. Offsets are in bytes.
 const (
 	headMagic  = "\xf1\xff\xff\xff\x00\x00\x01\x08" // version, padding, size of an instruction and of a pointer
 	headFuncs  = 8                                  // number of functions

@@ -1,5 +1,4 @@
-// Package importtest checks what the TypeScript modules import: only lower layers, no cycles, and no package that needs
-// a later Node.
+// Package importtest checks what the TypeScript modules import: only lower layers, and no cycles.
 package importtest
 
 import (

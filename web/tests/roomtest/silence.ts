@@ -33,7 +33,7 @@ Object.assign(globalThis, {
   setInterval: (go: () => void) => looks.push(go), clearInterval: () => looks.splice(0), setTimeout: () => 0, clearTimeout: () => undefined,
 });
 const then = Date.now();
-Object.defineProperty(performance, "now", { value: () => awake * 1000 }); // read-only in Node 18
+performance.now = () => awake * 1000;
 Date.now = () => then + (awake + slept) * 1000;
 
 /** Opens a connection and completes the handshake. */

@@ -90,9 +90,9 @@ func TestConstantsAreSigned(t *testing.T) {
 
 func TestOnlyListedReleasesCountAsTested(t *testing.T) {
 	for version, want := range map[string]bool{
-		"go1.26.0": true, "go1.26.8": true, "go1.26.12": true,
-		"go1.25.9": false, "go1.26.99": false, "go1.99.0": false, "go1.26": false, "go1.27rc1": false, "": false,
-		"go1.26.8-X:nogreenteagc": false, "go1.26.8 X:jsonv2": false, "go1.27-devel_0123abcd": false,
+		"go1.27.0": true, "go1.27.3": true, "go1.27.5": true,
+		"go1.26.8": false, "go1.27.99": false, "go1.99.0": false, "go1.27": false, "go1.27rc1": false, "": false,
+		"go1.27.5-X:nogreenteagc": false, "go1.27.5 X:nojsonv2": false, "go1.27-devel_0123abcd": false,
 	} {
 		if got := Tested(version); got != want {
 			t.Errorf("%q: got %t", version, got)

@@ -12,14 +12,13 @@ type releases struct{ first, last string }
 //
 //	GOTOOLCHAIN=go1.N.M go test ./wasm/modules/... && GOTOOLCHAIN=go1.N.M go test ./wasm
 var tested = []releases{
-	{"go1.26.0", "go1.26.12"},
 	{"go1.27.0", "go1.27.5"},
 }
 
 // release matches the version of an official release. Release candidates, development versions and experiments have other forms.
 var release = regexp.MustCompile(`^go1\.\d+\.\d+$`)
 
-// Tested reports whether the pass was tested with a version of Go, such as "go1.26.8".
+// Tested reports whether the pass was tested with a version of Go, such as "go1.27.5".
 func Tested(goVersion string) bool {
 	return release.MatchString(goVersion) && slices.ContainsFunc(tested, func(r releases) bool {
 		return version.Compare(r.first, goVersion) <= 0 && version.Compare(goVersion, r.last) <= 0

@@ -22,10 +22,6 @@ func Bundle(t testing.TB, options api.BuildOptions) []api.OutputFile {
 	return r.OutputFiles
 }
 
-// webGlobals defines the globals that browsers have, and Node 18 does not.
-const webGlobals = `globalThis.crypto ??= (await import("node:crypto")).webcrypto;
-globalThis.File ??= (await import("node:buffer")).File;`
-
 // Node bundles a TypeScript file, runs it under Node in the test's folder, and returns its standard output.
 //
 // npm packages are left for Node to load. A test whose script imports one must require [prereq.NodeModules], and record
@@ -39,7 +35,6 @@ func Node(t testing.TB, script string, args ...string) []byte {
 		Platform:    api.PlatformNode,
 		Packages:    api.PackagesExternal,
 		Loader:      map[string]api.Loader{".css": api.LoaderText},
-		Banner:      map[string]string{"js": webGlobals},
 	})
 	// The script comes on standard input, so that Node looks for packages from the working directory.
 	cmd := exec.Command("node", append([]string{"--input-type=module", "-"}, args...)...)
