@@ -7,7 +7,7 @@ import (
 	"path"
 	"strings"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 )
 
 // A Record holds the results of running one scenario on real servers. It is stored as real/NAME.yaml in the engine's folder.

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 )
 
 // A Node is a YAML document, a key with its value, or an element of a list. Aliases and merge keys are resolved, so a node has the line on
