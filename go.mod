@@ -9,7 +9,7 @@ tool (
 
 require (
 	github.com/a-h/templ v0.3.1118
-	github.com/alecthomas/chroma/v2 v2.27.0
+	github.com/alecthomas/chroma/v3 v3.1.1
 	github.com/andybalholm/brotli v1.4.0
 	github.com/andybalholm/cascadia v1.3.6
 	github.com/anishathalye/porcupine v1.3.1
@@ -31,7 +31,7 @@ require (
 	github.com/tdewolff/font v0.0.0-20261010204837-88a7f6b56918
 	github.com/tdewolff/parse/v2 v2.25.0
 	github.com/tetratelabs/wazero v1.12.0
-	github.com/yuin/goldmark v1.8.8
+	github.com/yuin/goldmark/v2 v2.2.1
 	go.etcd.io/etcd/raft/v3 v3.5.37
 	go.mau.fi/util v0.11.1
 	go.opentelemetry.io/collector/pdata v1.73.0

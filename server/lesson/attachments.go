@@ -4,14 +4,15 @@ import (
 	"errors"
 	"fmt"
 	"html"
+	"io"
 	"io/fs"
 	"net/url"
 	"path"
 	"regexp"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/util"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/renderer"
 	"golang.org/x/text/unicode/norm"
 )
 
@@ -23,6 +24,8 @@ var (
 	sitePath     = regexp.MustCompile(`^/(?:$|[^/\\\x00-\x1f])`)
 	externalLink = regexp.MustCompile(`(?i)^(https?://|mailto:)`)
 	otherLesson  = regexp.MustCompile(`^\.\./([^/.#][^/#]*)(?:/|/lesson\.md)?(#.*)?$`)
+	// escaped is a backslash escape. Markdown's decoder would also replace entities, which in a file's name stand for themselves.
+	escaped = regexp.MustCompile(`\\([[:punct:]])`)
 )
 
 // ImageType returns the media type of an image that pages can show, or "" for any other file.
@@ -40,7 +43,7 @@ func ImageType(name string) string {
 
 // attach records that the lesson refers to a file in its folder. It returns the file's name, and its URL escaped for HTML.
 func (p *parser) attach(to string) (name, href string, err error) {
-	u, err := url.Parse(string(util.UnescapePunctuations([]byte(to))))
+	u, err := url.Parse(escaped.ReplaceAllString(to, "$1"))
 	if err != nil || u.Scheme != "" || u.Host != "" {
 		return "", "", errors.New("expected a file in the lesson's folder")
 	}
@@ -89,11 +92,11 @@ func (p *parser) fragment(to string) string {
 	return to
 }
 
-func (m marks) image(w util.BufWriter, source []byte, n ast.Node, entering bool) (ast.WalkStatus, error) {
+func (m marks) image(w io.Writer, source []byte, n ast.Node, entering bool, _ renderer.Context) (ast.WalkStatus, error) {
 	if !entering {
 		return ast.WalkContinue, nil
 	}
-	p, to := m.p, string(n.(*ast.Image).Destination)
+	p, to := m.p, n.(*ast.Image).Destination.Str(source)
 	if !p.lesson.Custom {
 		p.problem(p.lineOfInline(n), "images are not allowed; use a figure block")
 		return ast.WalkSkipChildren, nil
@@ -110,22 +113,6 @@ func (m marks) image(w util.BufWriter, source []byte, n ast.Node, entering bool)
 	if width, height := imageSize(p.files, p.lesson.ID+"/"+name); width > 0 && height > 0 {
 		size = fmt.Sprintf(` width="%d" height="%d" loading="lazy"`, width, height)
 	}
-	_, err = fmt.Fprintf(w, `<img src="%s" alt="%s"%s>`, src, html.EscapeString(altText(n, source)), size)
+	_, err = fmt.Fprintf(w, `<img src="%s" alt="%s"%s>`, src, html.EscapeString(textOf(n, source)), size)
 	return ast.WalkSkipChildren, err
-}
-
-func altText(n ast.Node, source []byte) (text string) {
-	for c := n.FirstChild(); c != nil; c = c.NextSibling() {
-		switch c := c.(type) {
-		case *ast.Text:
-			text += string(c.Segment.Value(source))
-			if c.SoftLineBreak() {
-				text += " "
-			}
-		case *ast.String:
-			text += html.UnescapeString(string(c.Value))
-		}
-		text += altText(c, source)
-	}
-	return text
 }

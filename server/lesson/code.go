@@ -2,30 +2,31 @@ package lesson
 
 import (
 	"bytes"
+	"cmp"
 	"html"
+	"io"
 	"maps"
 	"slices"
 
-	"github.com/alecthomas/chroma/v2"
-	chromahtml "github.com/alecthomas/chroma/v2/formatters/html"
-	"github.com/alecthomas/chroma/v2/lexers"
-	"github.com/alecthomas/chroma/v2/styles"
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/util"
+	"github.com/alecthomas/chroma/v3"
+	chromahtml "github.com/alecthomas/chroma/v3/formatters/html"
+	"github.com/alecthomas/chroma/v3/lexers"
+	"github.com/alecthomas/chroma/v3/styles"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/renderer"
 
 	"quorumlab/protocols/engine"
 )
 
 // code is a block of code that is no part of the lesson: a scenario, Go, or whatever the word after its fence says.
-func (m marks) code(w util.BufWriter, source []byte, n ast.Node, entering bool) (ast.WalkStatus, error) {
+func (m marks) code(w io.Writer, source []byte, n ast.Node, entering bool, _ renderer.Context) (ast.WalkStatus, error) {
 	if !entering {
 		return ast.WalkContinue, nil
 	}
-	language := "scenario"
-	if f, ok := n.(*ast.FencedCodeBlock); ok && f.Language(source) != nil {
-		language = string(f.Language(source))
-	}
-	code := string(n.Lines().Value(source))
+	block := n.(*ast.CodeBlock)
+	language, _ := block.Language(source)
+	language = cmp.Or(language, "scenario")
+	code := block.Value.Str(source)
 	if language == pseudocode {
 		m.p.lesson.Pseudocode = append(m.p.lesson.Pseudocode, Text{Source: code, Line: m.p.lineOf(n)})
 	}
@@ -36,11 +37,12 @@ func (m marks) code(w util.BufWriter, source []byte, n ast.Node, entering bool) 
 	} else if err != nil && (!m.p.lesson.Custom || engine.Nearest(language, slices.Sorted(maps.Keys(m.p.parts()))) != "") {
 		m.p.problem(m.p.lineOf(n), "%v", err)
 	}
-	_, err = w.WriteString(`<pre class="ql-code" tabindex="0">` + text + `</pre>`)
+	_, err = io.WriteString(w, `<pre class="ql-code" tabindex="0">`+text+`</pre>`)
 	return ast.WalkSkipChildren, err
 }
 
-// Highlight is code as HTML whose classes our styles know.
+// Highlight is code as HTML whose classes our styles know. Only an unknown language is an error. If the lexer gives up, as when a
+// pattern times out on a busy machine, the code is plain text.
 func Highlight(language, text string) (string, error) {
 	lexer := scenarioLexer()
 	if language == pseudocode {
@@ -50,14 +52,14 @@ func Highlight(language, text string) (string, error) {
 			return html.EscapeString(text), unknownLanguage(language)
 		}
 	}
-	tokens, err := chroma.Coalesce(lexer).Tokenise(nil, text)
+	tokens, err := chroma.Coalesce(lexer).Tokenise(text)
 	if err != nil {
-		return html.EscapeString(text), err
+		return html.EscapeString(text), nil
 	}
 	var b bytes.Buffer
 	format := chromahtml.New(chromahtml.WithClasses(true), chromahtml.ClassPrefix("hl-"), chromahtml.PreventSurroundingPre(true))
 	if err := format.Format(&b, styles.Fallback, tokens); err != nil {
-		return html.EscapeString(text), err
+		return html.EscapeString(text), nil
 	}
 	return b.String(), nil
 }

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 	"golang.org/x/text/unicode/norm"
 )
 
@@ -28,7 +28,7 @@ func (p *parser) outline(doc ast.Node) {
 		text := strings.TrimSpace(p.raw(h))
 		if p.lesson.document && h.Level == 1 && n.PreviousSibling() == nil || !p.lesson.document && (title.Source == "" || h.Level == 1 && text == title.Source) {
 			*title = Text{Plain(text), p.lineOf(h), p.inside(h)}
-			doc.RemoveChild(doc, h)
+			doc.RemoveChild(h)
 			continue
 		}
 		p.slugs[slug(text)] = true

@@ -8,10 +8,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	east "github.com/yuin/goldmark/extension/ast"
-	gmtext "github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/v2/ast"
 
 	"quorumlab/protocols/scenario"
 )
@@ -34,7 +31,7 @@ type parser struct {
 	file     string // "elections/lesson.md"
 	lesson   *Lesson
 	source   []byte // the Markdown below the head, with empty lines where the head was
-	markdown goldmark.Markdown
+	markdown markdown
 	at       int  // the line of what is being read
 	inText   bool // which is a text of a part, not a block of its own
 	problems Problems
@@ -176,7 +173,8 @@ func (p *parser) head(h *Head) {
 
 // body takes the text apart: fenced blocks that are parts of the lesson, and prose between them.
 func (p *parser) body() {
-	doc := p.markdown.Parser().Parse(gmtext.NewReader(p.source))
+	doc := p.markdown.parser.Parse(p.source)
+	footnotes := takeFootnotes(doc, p.source)
 	if doc.ChildCount() > blockMax {
 		p.problem(0, "expected at most %d paragraphs and blocks, not %d", blockMax, doc.ChildCount())
 		return
@@ -213,6 +211,7 @@ func (p *parser) body() {
 		}
 		p.lesson.Blocks = append(p.lesson.Blocks, b)
 	}
+	p.lesson.Footnotes = p.html(footnotes)
 	p.applyLayout()
 }
 
@@ -220,9 +219,10 @@ func (p *parser) body() {
 func (p *parser) block(n ast.Node) Block {
 	p.at = p.lineOf(n)
 	switch n := n.(type) {
-	case *ast.FencedCodeBlock:
-		if read, ok := p.parts()[string(n.Language(p.source))]; ok {
-			return read(p.at+1, string(n.Lines().Value(p.source)))
+	case *ast.CodeBlock:
+		language, _ := n.Language(p.source)
+		if read, ok := p.parts()[language]; ok {
+			return read(p.at+1, n.Value.Str(p.source))
 		}
 	case *ast.Heading:
 		return p.heading(n)
@@ -232,9 +232,6 @@ func (p *parser) block(n ast.Node) Block {
 		if text := p.htmlBlock(n); text != "" {
 			return &Prose{Line: p.at, Source: p.raw(n), HTML: text}
 		}
-		return nil
-	case *east.FootnoteList:
-		p.lesson.Footnotes = p.html(n)
 		return nil
 	case *ast.ThematicBreak:
 		if !p.lesson.Custom {
@@ -266,18 +263,7 @@ func (p *parser) parts() map[string]func(line int, text string) Block {
 }
 
 // lineOf is the line at which a block begins, its fence being the first of one that has a fence.
-func (p *parser) lineOf(n ast.Node) int {
-	if f, ok := n.(*ast.FencedCodeBlock); ok && f.Info != nil {
-		return p.lineAt(f.Info.Segment.Start)
-	}
-	for n != nil && n.Type() == ast.TypeBlock {
-		if lines := n.Lines(); lines != nil && lines.Len() > 0 {
-			return p.lineAt(lines.At(0).Start)
-		}
-		n = n.FirstChild()
-	}
-	return 0
-}
+func (p *parser) lineOf(n ast.Node) int { return p.lineAt(max(n.Pos(), 0)) }
 
 func (p *parser) lineAt(offset int) int {
 	return 1 + bytes.Count(p.source[:min(offset, len(p.source))], []byte("\n"))

@@ -3,42 +3,57 @@ package lesson
 import (
 	"bytes"
 	"html"
+	"io"
 	"regexp"
 	"strings"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/extension"
-	east "github.com/yuin/goldmark/extension/ast"
-	"github.com/yuin/goldmark/renderer"
-	gmhtml "github.com/yuin/goldmark/renderer/html"
-	gmtext "github.com/yuin/goldmark/text"
-	"github.com/yuin/goldmark/util"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/extension"
+	east "github.com/yuin/goldmark/v2/extension/ast"
+	gmparser "github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/renderer"
+	gmhtml "github.com/yuin/goldmark/v2/renderer/html"
+	gmtext "github.com/yuin/goldmark/v2/text"
+	"github.com/yuin/goldmark/v2/util"
 )
 
+// markdown parses and renders the texts of one lesson.
+type markdown struct {
+	parser   gmparser.Parser
+	renderer gmhtml.Renderer
+	context  renderer.Context // shared by all nodes, or each reference to a footnote would search the whole text again
+}
+
 // renderer is CommonMark with tables and typographic quotes, and with our own links, code and names of nodes.
-func (p *parser) renderer() goldmark.Markdown {
-	return goldmark.New(
-		goldmark.WithExtensions(
-			extension.NewTable(extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute)),
-			extension.Typographer,
-			extension.Footnote,
+func (p *parser) renderer() markdown {
+	return markdown{
+		parser: gmparser.New(gmparser.WithExtensions(extension.TableParser, extension.TypographerParser, extension.FootnoteParser)),
+		renderer: gmhtml.New(
+			gmhtml.WithExtensions(
+				extension.NewTableHTMLRenderer(extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute)),
+				extension.NewFootnoteHTMLRenderer(),
+			),
+			gmhtml.WithNodeRenderers(marks{p}.renderers()),
 		),
-		goldmark.WithRendererOptions(renderer.WithNodeRenderers(util.Prioritized(marks{p}, 100))),
-	)
+		context: renderer.NewContext(),
+	}
+}
+
+func setAttribute(n ast.Node, name, value string) {
+	n.SetAttribute(name, gmtext.NewMultiLineValue(value, gmtext.IdentityDecoder))
 }
 
 // prose is one element of the page.
 func (p *parser) prose(n ast.Node) Block {
 	open, shut, source := "", "", p.raw(n)
 	switch n.(type) {
-	case *ast.FencedCodeBlock, *ast.CodeBlock:
+	case *ast.CodeBlock:
 		source = ""
 	case *east.Table:
-		n.SetAttributeString("class", "ql-t")
+		setAttribute(n, "class", "ql-t")
 		open, shut = `<div class="ql-scroll ql-prose" tabindex="0">`, "</div>"
 	case *ast.Paragraph, *ast.List:
-		n.SetAttributeString("class", "ql-prose")
+		setAttribute(n, "class", "ql-prose")
 		p.markSteps(n)
 	}
 	return &Prose{Line: p.at, Source: source, HTML: open + p.html(n) + shut}
@@ -74,23 +89,43 @@ func (p *parser) id(text string) string {
 
 // raw is a block as its author wrote it.
 func (p *parser) raw(n ast.Node) string {
-	if lines := n.Lines(); lines != nil && lines.Len() > 0 {
-		return string(lines.Value(p.source))
+	switch n := n.(type) {
+	case *ast.CodeBlock:
+		return n.Value.Str(p.source)
+	case *ast.HTMLBlock:
+		return n.Value.Str(p.source)
+	case *east.TableBody: // only groups the rows
+		return strings.TrimSuffix(p.rawInside(n), "\n")
+	case ast.BlockNode:
+		if lines := n.Source(); len(lines) > 0 {
+			return gmtext.NewLines(lines).Str(p.source)
+		}
 	}
+	return p.rawInside(n)
+}
+
+// rawInside is the blocks in a block, each followed by a newline.
+func (p *parser) rawInside(n ast.Node) string {
 	var b strings.Builder
-	for c := n.FirstChild(); c != nil && c.Type() == ast.TypeBlock; c = c.NextSibling() {
+	for c := n.FirstChild(); isBlock(c); c = c.NextSibling() {
 		b.WriteString(p.raw(c) + "\n")
 	}
 	return b.String()
 }
 
+func isBlock(n ast.Node) bool {
+	_, ok := n.(ast.BlockNode)
+	return ok
+}
+
 // html is a block as it stands on the page.
 func (p *parser) html(n ast.Node) string {
 	var b bytes.Buffer
-	if err := p.markdown.Renderer().Render(&b, p.source, n); err != nil {
+	w := util.NewErrorBufWriter(&b) // the renderer's own buffer is sized for the whole text
+	if err := p.markdown.renderer.Render(w, p.source, n, renderer.WithContext(p.markdown.context)); err != nil {
 		p.problem(p.at, "%v", err)
 	}
-	if n.Type() == ast.TypeInline {
+	if _, inline := n.(ast.InlineNode); inline {
 		return b.String() // a space before or behind it is the text's
 	}
 	return strings.TrimSpace(b.String())
@@ -113,13 +148,14 @@ func (p *parser) inline(t *Text) {
 	source, at := p.source, p.at
 	defer func() { p.source, p.at, p.inText = source, at, false }()
 	p.source, p.at, p.inText = []byte(t.Source), t.Line, true
-	doc := p.markdown.Parser().Parse(gmtext.NewReader(p.source))
+	doc := p.markdown.parser.Parse(p.source)
+	footnotes := takeFootnotes(doc, p.source)
 	paragraph, ok := doc.FirstChild().(*ast.Paragraph)
 	if !ok && p.lesson.Custom && !strings.Contains(t.Source, "\n") { // such as "1. Introduction"
 		t.HTML = html.EscapeString(t.Source)
 		return
 	}
-	if !ok || doc.ChildCount() != 1 {
+	if !ok || doc.ChildCount() != 1 || p.html(footnotes) != "" {
 		p.problem(t.Line, "expected one paragraph")
 		return
 	}
@@ -129,16 +165,18 @@ func (p *parser) inline(t *Text) {
 // marks draws the inline elements that a lesson has its own of.
 type marks struct{ p *parser }
 
-func (m marks) RegisterFuncs(r renderer.NodeRendererFuncRegisterer) {
-	r.Register(ast.KindLink, m.link)
-	r.Register(ast.KindText, m.text)
-	r.Register(ast.KindEmphasis, m.emphasis)
-	r.Register(ast.KindFencedCodeBlock, m.code)
-	r.Register(ast.KindCodeBlock, m.code)
-	r.Register(ast.KindRawHTML, m.raw)
-	r.Register(ast.KindHTMLBlock, m.raw)
-	r.Register(ast.KindAutoLink, m.autoLink)
-	r.Register(ast.KindImage, m.image)
+func (m marks) renderers() map[ast.NodeKind]gmhtml.NodeRenderer {
+	return map[ast.NodeKind]gmhtml.NodeRenderer{
+		ast.KindDocument:  gmhtml.NodeRendererFunc(footnotesOnly),
+		ast.KindLink:      gmhtml.NodeRendererFunc(m.link),
+		ast.KindText:      gmhtml.NodeRendererFunc(m.text),
+		ast.KindStrong:    gmhtml.NodeRendererFunc(m.strong),
+		ast.KindCodeBlock: gmhtml.NodeRendererFunc(m.code),
+		ast.KindRawHTML:   gmhtml.NodeRendererFunc(m.raw),
+		ast.KindHTMLBlock: gmhtml.NodeRendererFunc(m.raw),
+		ast.KindAutoLink:  gmhtml.NodeRendererFunc(m.autoLink),
+		ast.KindImage:     gmhtml.NodeRendererFunc(m.image),
+	}
 }
 
 var moment = regexp.MustCompile(`^([\pL\pN][\pL\pM\pN-]*)(?:/([a-z0-9-]+))?@([0-9.]+(?:us|µs|ms|s|m)(?:#[1-9][0-9]*)?)$`)
@@ -147,16 +185,16 @@ var moment = regexp.MustCompile(`^([\pL\pN][\pL\pM\pN-]*)(?:/([a-z0-9-]+))?@([0-
 var tally = regexp.MustCompile(`^([\pL\pN][\pL\pM\pN-]*)\?from=([a-z][0-9]+)&count=([A-Za-z]+)(?:&says=([a-z]+))?$`)
 
 // link goes to a moment of a figure, to a place of this site, or elsewhere.
-func (m marks) link(w util.BufWriter, _ []byte, n ast.Node, entering bool) (ast.WalkStatus, error) {
+func (m marks) link(w io.Writer, source []byte, n ast.Node, entering bool, _ renderer.Context) (ast.WalkStatus, error) {
 	link := n.(*ast.Link)
-	to := string(link.Destination)
+	to := link.Destination.Str(source) // as typed, without decoding entities and escapes
 	of := tally.FindStringSubmatch(to)
 	if !entering {
 		end := "</a>"
 		if of != nil {
 			end = "</span>"
 		}
-		_, err := w.WriteString(end)
+		_, err := io.WriteString(w, end)
 		return ast.WalkContinue, err
 	}
 	tag := ""
@@ -169,7 +207,7 @@ func (m marks) link(w util.BufWriter, _ []byte, n ast.Node, entering bool) (ast.
 	case at != nil:
 		l := Link{m.p.lineOfInline(n), at[1], at[2], at[3]}
 		m.p.lesson.Links = append(m.p.lesson.Links, l)
-		view := string(link.Title)
+		view := link.Title.Str(source)
 		if view != "" {
 			m.p.linkedViews = append(m.p.linkedViews, linkedView{l.Figure, Text{Source: view, Line: l.Line}})
 		}
@@ -186,7 +224,7 @@ func (m marks) link(w util.BufWriter, _ []byte, n ast.Node, entering bool) (ast.
 		m.p.problem(m.p.lineOfInline(n), "%s: invalid link; use an event such as two-leaders@278.465ms#1, a path on this site, or an https:// URL", to)
 		tag = "<a>"
 	}
-	_, err := w.WriteString(tag)
+	_, err := io.WriteString(w, tag)
 	return ast.WalkContinue, err
 }
 
@@ -207,29 +245,16 @@ func (p *parser) lineOfInline(n ast.Node) int {
 	if p.inText {
 		return p.at
 	}
-	for ; n != nil; n = n.Parent() {
-		if t, ok := n.FirstChild().(*ast.Text); ok {
-			return p.lineAt(t.Segment.Start)
-		}
-		if n.Type() == ast.TypeBlock {
-			return p.lineOf(n)
-		}
-	}
-	return p.at
+	return p.lineOf(n)
 }
 
 // text is as everywhere, but that names of nodes are set apart.
-func (m marks) text(w util.BufWriter, source []byte, n ast.Node, entering bool) (ast.WalkStatus, error) {
+func (m marks) text(w io.Writer, source []byte, n ast.Node, entering bool, _ renderer.Context) (ast.WalkStatus, error) {
 	if !entering {
 		return ast.WalkContinue, nil
 	}
 	t := n.(*ast.Text)
-	var b bytes.Buffer
-	gmhtml.DefaultWriter.Write(&buffered{&b}, t.Segment.Value(source))
-	out := b.Bytes()
-	if n.Parent() == nil || n.Parent().Kind() != ast.KindCodeSpan {
-		out = m.p.nodes.ReplaceAll(out, []byte(`<span class="ql-n">$0</span>`))
-	}
+	out := m.p.nodes.ReplaceAll(util.EscapeHTML([]byte(t.Value.Value(source))), []byte(`<span class="ql-n">$0</span>`))
 	switch {
 	case t.HardLineBreak():
 		out = append(out, "<br>\n"...)
@@ -238,13 +263,4 @@ func (m marks) text(w util.BufWriter, source []byte, n ast.Node, entering bool) 
 	}
 	_, err := w.Write(out)
 	return ast.WalkContinue, err
-}
-
-// buffered is a bytes.Buffer as the Markdown package writes to one.
-type buffered struct{ *bytes.Buffer }
-
-func (buffered) Flush() error   { return nil }
-func (buffered) Available() int { return 1 << 10 }
-func (b buffered) Buffered() int {
-	return b.Len()
 }

@@ -1,6 +1,6 @@
 package lesson
 
-import "github.com/alecthomas/chroma/v2"
+import "github.com/alecthomas/chroma/v3"
 
 // pseudocode is the language of a code block that states a protocol's rule.
 const pseudocode = "pseudocode"

@@ -2,11 +2,12 @@ package lesson
 
 import (
 	"html"
+	"io"
 	"regexp"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/util"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/renderer"
 )
 
 var (
@@ -34,39 +35,33 @@ func (p *parser) notHTML(line int, text string) string {
 
 // htmlBlock returns a paragraph with the block's text, or "" if it has none.
 func (p *parser) htmlBlock(n *ast.HTMLBlock) string {
-	text := string(n.Lines().Value(p.source))
-	if n.HasClosure() {
-		text += string(n.ClosureLine.Value(p.source))
-	}
-	if text = p.notHTML(p.lineOf(n), text); text == "" {
+	text := p.notHTML(p.lineOf(n), n.Value.Str(p.source))
+	if text == "" {
 		return ""
 	}
 	return `<p class="ql-prose">` + text + "</p>"
 }
 
-func (m marks) raw(w util.BufWriter, source []byte, n ast.Node, entering bool) (_ ast.WalkStatus, err error) {
+func (m marks) raw(w io.Writer, source []byte, n ast.Node, entering bool, _ renderer.Context) (_ ast.WalkStatus, err error) {
 	if block, ok := n.(*ast.HTMLBlock); ok && entering {
-		_, err = w.WriteString(m.p.htmlBlock(block))
+		_, err = io.WriteString(w, m.p.htmlBlock(block))
 	} else if entering {
-		_, err = w.WriteString(m.p.notHTML(m.p.lineOfInline(n), string(n.(*ast.RawHTML).Segments.Value(source))))
+		_, err = io.WriteString(w, m.p.notHTML(m.p.lineOfInline(n), n.(*ast.RawHTML).Value.Str(source)))
 	}
 	return ast.WalkSkipChildren, err
 }
 
 // autoLink renders <https://example.org>. With an unknown scheme, as in vector<std::string>, it stays text.
-func (m marks) autoLink(w util.BufWriter, source []byte, n ast.Node, entering bool) (ast.WalkStatus, error) {
+func (m marks) autoLink(w io.Writer, source []byte, n ast.Node, entering bool, _ renderer.Context) (ast.WalkStatus, error) {
 	if !entering {
 		return ast.WalkContinue, nil
 	}
 	link := n.(*ast.AutoLink)
-	to, label := string(link.URL(source)), html.EscapeString(string(link.Label(source)))
-	if link.AutoLinkType == ast.AutoLinkEmail {
-		to = "mailto:" + to
-	}
+	to, label := link.Destination.Str(source), html.EscapeString(link.Label.Str(source))
 	out := "&lt;" + label + "&gt;"
 	if autoLinked.MatchString(to) {
 		out = `<a href="` + html.EscapeString(to) + `">` + label + "</a>"
 	}
-	_, err := w.WriteString(out)
+	_, err := io.WriteString(w, out)
 	return ast.WalkContinue, err
 }

@@ -3,7 +3,7 @@ package lesson
 import (
 	"slices"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 )
 
 // SideBySide reports whether the lesson's figures stay beside its text. A lesson opts in by giving any figure counters.
@@ -27,21 +27,21 @@ func (p *parser) markSteps(n ast.Node) {
 		}
 		return
 	}
-	f, known := p.lesson.figures[firstLinkedFigure(n)]
+	f, known := p.lesson.figures[p.firstLinkedFigure(n)]
 	if known && f.Number == len(p.lesson.figures) {
-		n.SetAttributeString("data-step", "")
+		setAttribute(n, "data-step", "")
 	}
 }
 
 // firstLinkedFigure returns the figure that the first link to a moment in n names, or "".
-func firstLinkedFigure(n ast.Node) string {
+func (p *parser) firstLinkedFigure(n ast.Node) string {
 	if link, ok := n.(*ast.Link); ok {
-		if at := moment.FindSubmatch(link.Destination); at != nil {
-			return string(at[1])
+		if at := moment.FindStringSubmatch(link.Destination.Str(p.source)); at != nil {
+			return at[1]
 		}
 	}
 	for child := n.FirstChild(); child != nil; child = child.NextSibling() {
-		if name := firstLinkedFigure(child); name != "" {
+		if name := p.firstLinkedFigure(child); name != "" {
 			return name
 		}
 	}

@@ -2,12 +2,13 @@ package lesson
 
 import (
 	"html"
+	"io"
 	"regexp"
 	"slices"
 	"strings"
 
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/util"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/renderer"
 
 	"quorumlab/server/internal/content/glossary"
 )
@@ -30,11 +31,17 @@ func (t Term) LinkTag() string {
 func textOf(n ast.Node, source []byte) string {
 	var b strings.Builder
 	for c := n.FirstChild(); c != nil; c = c.NextSibling() {
-		if t, ok := c.(*ast.Text); ok {
-			b.Write(t.Segment.Value(source))
-			b.WriteByte(' ') // a lookup ignores spaces
+		switch c := c.(type) {
+		case *ast.Text:
+			b.WriteString(c.Value.Value(source))
+			if c.SoftLineBreak() || c.HardLineBreak() {
+				b.WriteByte(' ')
+			}
+		case *ast.CodeSpan:
+			b.WriteString(c.Value.Value(source))
+		default:
+			b.WriteString(textOf(c, source))
 		}
-		b.WriteString(textOf(c, source))
 	}
 	return b.String()
 }
@@ -77,14 +84,14 @@ func (p *parser) checkTermLinks() {
 }
 
 func isBold(n ast.Node) bool {
-	e, ok := n.(*ast.Emphasis)
-	return ok && e.Level == 2
+	_, ok := n.(*ast.Strong)
+	return ok
 }
 
 // isLinkable reports whether a link around an inline node would be valid, and would not get in the way of a control or a heading.
 func (p *parser) isLinkable(n ast.Node) bool {
 	for c := n.FirstChild(); c != nil; c = c.NextSibling() {
-		if c.Kind() != ast.KindText && c.Kind() != ast.KindString {
+		if c.Kind() != ast.KindText {
 			return false
 		}
 	}
@@ -96,20 +103,17 @@ func (p *parser) isLinkable(n ast.Node) bool {
 	return !p.inText
 }
 
-// emphasis renders italics and bold. In English prose, a bold term that the glossary has becomes a link to it.
-func (m marks) emphasis(w util.BufWriter, source []byte, n ast.Node, entering bool) (ast.WalkStatus, error) {
-	open, shut := "<em>", "</em>"
-	if isBold(n) {
-		open, shut = "<strong>", "</strong>"
-		if m.p.lesson.Language == English && m.p.isLinkable(n) {
-			if t, ok := m.p.term(textOf(n, source), true); ok {
-				open, shut = t.LinkTag()+open, shut+"</a>"
-			}
+// strong renders bold. In English prose, a bold term that the glossary has becomes a link to it.
+func (m marks) strong(w io.Writer, source []byte, n ast.Node, entering bool, _ renderer.Context) (ast.WalkStatus, error) {
+	open, shut := "<strong>", "</strong>"
+	if m.p.lesson.Language == English && m.p.isLinkable(n) {
+		if t, ok := m.p.term(textOf(n, source), true); ok {
+			open, shut = t.LinkTag()+open, shut+"</a>"
 		}
 	}
 	if !entering {
 		open = shut
 	}
-	_, err := w.WriteString(open)
+	_, err := io.WriteString(w, open)
 	return ast.WalkContinue, err
 }

@@ -14,8 +14,8 @@ import (
 
 	"github.com/chromedp/chromedp/kb"
 	"github.com/evanw/esbuild/pkg/api"
-	"github.com/yuin/goldmark"
-	markdown "github.com/yuin/goldmark/renderer/html"
+	"github.com/yuin/goldmark/v2/parser"
+	markdown "github.com/yuin/goldmark/v2/renderer/html"
 
 	"quorumlab/protocols/enginetest/prereq"
 	"quorumlab/protocols/enginetest/testinput"
@@ -99,7 +99,8 @@ var renderers = map[string]func(t *testing.T, text string) string{
 	},
 	"goldmark": func(t *testing.T, text string) string {
 		var made bytes.Buffer
-		if err := goldmark.New(goldmark.WithRendererOptions(markdown.WithUnsafe())).Convert([]byte(text), &made); err != nil {
+		source := []byte(text)
+		if err := markdown.New(markdown.WithUnsafe()).Render(&made, source, parser.New().Parse(source)); err != nil {
 			t.Fatal(err)
 		}
 		return made.String()

@@ -10,9 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/v2/ast"
+	gmparser "github.com/yuin/goldmark/v2/parser"
 )
 
 const rootDir = "../../.."
@@ -54,10 +53,11 @@ func read(t *testing.T, files fs.FS, name string) string {
 
 func markdownBlocks(page, markdown string) (blocks []block) {
 	source := []byte(markdown)
-	ast.Walk(goldmark.DefaultParser().Parse(text.NewReader(source)), func(n ast.Node, entering bool) (ast.WalkStatus, error) {
-		if fenced, ok := n.(*ast.FencedCodeBlock); ok && entering {
-			language := strings.ToLower(string(fenced.Language(source)))
-			blocks = append(blocks, block{page, string(fenced.Lines().Value(source)), language == "go" || language == "golang"})
+	ast.Walk(gmparser.New().Parse(source), func(n ast.Node, entering bool) (ast.WalkStatus, error) {
+		if fenced, ok := n.(*ast.CodeBlock); ok && entering && fenced.CodeBlockKind == ast.CodeBlockKindFenced {
+			language, _ := fenced.Language(source)
+			language = strings.ToLower(language)
+			blocks = append(blocks, block{page, fenced.Value.Str(source), language == "go" || language == "golang"})
 		}
 		return ast.WalkContinue, nil
 	})

@@ -1,14 +1,12 @@
 package manual
 
 import (
-	"html"
 	"regexp"
 	"strconv"
 	"strings"
 	"unicode"
 
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/util"
+	"github.com/yuin/goldmark/v2/ast"
 )
 
 // outline divides a document at its headings. It gives each heading its anchors, and shifts the levels so that the title's is 1.
@@ -22,9 +20,9 @@ func (d document) outline(root ast.Node, titleLevel int) (sections []Section) {
 				id += "-" + strconv.Itoa(seen[id]-1)
 			}
 			heading.Level -= titleLevel - 1
-			heading.SetAttributeString("id", id)
+			setAttribute(heading, "id", id)
 			if hasAlias(urlPath(d.name)) {
-				heading.InsertBefore(heading, heading.FirstChild(), markup(`<span id="`+aliasAnchor(text)+`"></span>`))
+				heading.InsertBefore(heading.FirstChild(), markup(`<span id="`+aliasAnchor(text)+`"></span>`))
 			}
 			sections = append(sections, Section{ID: id, Level: heading.Level, Title: text})
 			continue
@@ -64,22 +62,18 @@ func firstSentence(paragraph string) string {
 func (d document) plain(n ast.Node) string {
 	var b strings.Builder
 	for _, n := range append([]ast.Node{n}, descendants(n)...) {
-		if n.Type() == ast.TypeBlock {
+		if _, ok := n.(ast.BlockNode); ok {
 			b.WriteByte(' ')
 		}
 		switch n := n.(type) {
-		case *ast.FencedCodeBlock, *ast.CodeBlock:
-			b.Write(n.Lines().Value(d.source))
+		case *ast.CodeBlock:
+			b.WriteString(n.Value.Str(d.source))
+		case *ast.CodeSpan:
+			b.WriteString(n.Value.Value(d.source))
 		case *ast.AutoLink:
-			b.Write(n.Label(d.source))
-		case *ast.String: // a curly quote, as an entity, or a literal
-			b.WriteString(html.UnescapeString(string(n.Value)))
+			b.WriteString(n.Label.Value(d.source))
 		case *ast.Text:
-			if n.IsRaw() { // code
-				b.Write(n.Value(d.source))
-			} else {
-				b.WriteString(html.UnescapeString(string(util.UnescapePunctuations(n.Value(d.source)))))
-			}
+			b.WriteString(n.Value.Value(d.source))
 			if n.SoftLineBreak() || n.HardLineBreak() {
 				b.WriteByte(' ')
 			}

@@ -5,30 +5,41 @@ import (
 	"errors"
 	"fmt"
 	"image/png"
+	"io"
 	"io/fs"
 	"net/url"
 	"path"
 	"strconv"
 	"strings"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/extension"
-	east "github.com/yuin/goldmark/extension/ast"
-	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/extension"
+	east "github.com/yuin/goldmark/v2/extension/ast"
+	"github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/renderer"
+	gmhtml "github.com/yuin/goldmark/v2/renderer/html"
+	"github.com/yuin/goldmark/v2/text"
 
 	"quorumlab/server/lesson"
 )
 
-// newMarkdown returns CommonMark with tables and curly quotes. Dashes, dots and angle brackets stay as typed, as in --flag.
-func newMarkdown() goldmark.Markdown {
-	return goldmark.New(goldmark.WithExtensions(
-		extension.NewTable(extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute)),
-		extension.NewTypographer(extension.WithTypographicSubstitutions(map[extension.TypographicPunctuation][]byte{
-			extension.EnDash: nil, extension.EmDash: nil, extension.Ellipsis: nil,
-			extension.LeftAngleQuote: nil, extension.RightAngleQuote: nil,
+// newParser returns CommonMark with tables and curly quotes. Dashes, dots and angle brackets stay as typed, as in --flag.
+func newParser() parser.Parser {
+	return parser.New(parser.WithExtensions(
+		extension.TableParser,
+		extension.NewTypographerParser(extension.WithTypographicSubstitutions(extension.TypographicSubstitutions{
+			extension.EnDash: "", extension.EmDash: "", extension.Ellipsis: "",
+			extension.LeftAngleQuote: "", extension.RightAngleQuote: "",
 		})),
 	))
+}
+
+// newRenderer returns a renderer that writes [markup] unescaped. Unlike with goldmark's unsafe option, javascript: links stay blocked.
+func newRenderer() gmhtml.Renderer {
+	return gmhtml.New(
+		gmhtml.WithExtensions(extension.NewTableHTMLRenderer(extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute))),
+		gmhtml.WithNodeRenderer(ast.KindRawHTML, gmhtml.NodeRendererFunc(writeMarkup)),
+	)
 }
 
 // A document is a Markdown file whose syntax tree is being adapted to the site.
@@ -40,8 +51,8 @@ type document struct {
 
 // render makes a page of Markdown that starts with its title.
 func render(files fs.FS, name string, source []byte) (Page, error) {
-	markdown, d := newMarkdown(), document{files, name, source}
-	root := markdown.Parser().Parse(text.NewReader(source))
+	d := document{files, name, source}
+	root := newParser().Parse(source)
 	title, ok := root.FirstChild().(*ast.Heading)
 	if !ok {
 		return Page{}, errors.New("missing title: start the file with a heading")
@@ -50,14 +61,14 @@ func render(files fs.FS, name string, source []byte) (Page, error) {
 		d.keepAsText(n)
 	}
 	sections := d.outline(root, title.Level)
-	root.RemoveChild(root, title)
+	root.RemoveChild(title)
 	for _, n := range descendants(root) {
 		if err := d.adapt(n); err != nil {
 			return Page{}, err
 		}
 	}
 	var html strings.Builder
-	err := markdown.Renderer().Render(&html, source, root)
+	err := newRenderer().Render(&html, source, root)
 	return Page{Path: urlPath(name), Top: sections[0], Sections: sections[1:], HTML: html.String()}, err
 }
 
@@ -73,23 +84,18 @@ func descendants(n ast.Node) (all []ast.Node) {
 func (d document) keepAsText(n ast.Node) {
 	switch n := n.(type) {
 	case *ast.RawHTML:
-		if typed := n.Segments.Value(d.source); !strings.HasPrefix(string(typed), "<!--") {
-			n.Parent().InsertBefore(n.Parent(), n, literal(string(typed)))
+		if typed := n.Value.Str(d.source); !strings.HasPrefix(typed, "<!--") {
+			n.Parent().InsertBefore(n, literal(typed))
 		}
-		n.Parent().RemoveChild(n.Parent(), n)
+		n.Parent().RemoveChild(n)
 	case *ast.HTMLBlock:
-		if n.HTMLBlockType != ast.HTMLBlockType2 { // a comment
-			if n.HasClosure() {
-				n.Lines().Append(n.ClosureLine)
-			}
-			paragraph := ast.NewParagraph()
-			paragraph.AppendChild(paragraph, literal(string(n.Lines().Value(d.source))))
-			n.Parent().InsertBefore(n.Parent(), n, paragraph)
+		if n.HTMLBlockKind != ast.HTMLBlockKind2 { // a comment
+			n.Parent().InsertBefore(n, ast.N(ast.NewParagraph(), literal(n.Value.Str(d.source))))
 		}
-		n.Parent().RemoveChild(n.Parent(), n)
+		n.Parent().RemoveChild(n)
 	case *ast.AutoLink:
-		if label := string(n.Label(d.source)); !strings.Contains(label, "://") {
-			n.Parent().ReplaceChild(n.Parent(), n, literal("<"+label+">"))
+		if label := n.Label.Str(d.source); !strings.Contains(label, "://") {
+			n.Parent().ReplaceChild(n, literal("<"+label+">"))
 		}
 	}
 }
@@ -100,10 +106,8 @@ func (d document) adapt(n ast.Node) error {
 		return d.link(n)
 	case *ast.Image:
 		return d.picture(n)
-	case *ast.FencedCodeBlock:
-		d.highlight(n, string(n.Language(d.source)))
 	case *ast.CodeBlock:
-		d.highlight(n, "text")
+		d.highlight(n)
 	case *east.Table:
 		d.table(n)
 	}
@@ -112,18 +116,18 @@ func (d document) adapt(n ast.Node) error {
 
 // link points a relative link at the site, or replaces it with its label.
 func (d document) link(n *ast.Link) error {
-	to, err := url.Parse(string(n.Destination))
+	to, err := url.Parse(n.Destination.Value(d.source))
 	if err != nil || to.IsAbs() || to.Path == "" || path.IsAbs(to.Path) {
 		return err
 	}
 	if to.Path = urlPath(d.resolve(to.Path)); to.Path != "" {
-		n.Destination = []byte(to.String())
+		n.Destination = text.NewSingleLineValue(to.String(), text.IdentityDecoder)
 		return nil
 	}
 	for n.HasChildren() {
-		n.Parent().InsertBefore(n.Parent(), n, n.FirstChild())
+		n.Parent().InsertBefore(n, n.FirstChild())
 	}
-	n.Parent().RemoveChild(n.Parent(), n)
+	n.Parent().RemoveChild(n)
 	return nil
 }
 
@@ -132,7 +136,7 @@ func (d document) resolve(relative string) string { return path.Join(path.Dir(d.
 
 // picture gives an image its URL, and its size so that the text below it does not move when it loads.
 func (d document) picture(n *ast.Image) error {
-	name := d.resolve(string(n.Destination))
+	name := d.resolve(n.Destination.Value(d.source))
 	file, err := d.files.Open(name)
 	if err != nil {
 		return err
@@ -142,43 +146,58 @@ func (d document) picture(n *ast.Image) error {
 	if err != nil {
 		return fmt.Errorf("%s: %w", name, err)
 	}
-	n.Destination = []byte(urlPath(name))
-	n.SetAttributeString("width", strconv.Itoa(size.Width))
-	n.SetAttributeString("height", strconv.Itoa(size.Height))
+	n.Destination = text.NewSingleLineValue(urlPath(name), text.IdentityDecoder)
+	alt := d.plain(n) // the renderer would leave out code spans
+	n.RemoveChildren()
+	n.AppendChild(literal(alt))
+	setAttribute(n, "width", strconv.Itoa(size.Width))
+	setAttribute(n, "height", strconv.Itoa(size.Height))
 	return nil
 }
 
 // highlight replaces a code block with its HTML. As in a lesson, a block without a language is a scenario.
-func (d document) highlight(n ast.Node, language string) {
-	code, _ := lesson.Highlight(cmp.Or(language, "scenario"), string(n.Lines().Value(d.source))) // or else it is plain text
-	n.Parent().ReplaceChild(n.Parent(), n, markup(`<pre class="ql-code" tabindex="0">`+code+"</pre>\n"))
+func (d document) highlight(n *ast.CodeBlock) {
+	language := "text"
+	if n.CodeBlockKind == ast.CodeBlockKindFenced {
+		language, _ = n.Language(d.source)
+	}
+	code, _ := lesson.Highlight(cmp.Or(language, "scenario"), n.Value.Str(d.source)) // or else it is plain text
+	n.Parent().ReplaceChild(n, markup(`<pre class="ql-code" tabindex="0">`+code+"</pre>\n"))
 }
 
 // table labels the cells of a wide table with their columns' headings, for a phone, which shows a row's cells one below the other.
 func (d document) table(n *east.Table) {
-	n.SetAttributeString("class", "ql-t")
-	if len(n.Alignments) <= 2 {
+	setAttribute(n, "class", "ql-t")
+	header := n.FirstChild()
+	body := header.NextSibling()
+	if header.ChildCount() <= 2 || body == nil {
 		return
 	}
-	header := n.FirstChild()
-	for row := header.NextSibling(); row != nil; row = row.NextSibling() {
+	for row := body.FirstChild(); row != nil; row = row.NextSibling() {
 		for cell, heading := row.FirstChild(), header.FirstChild(); cell != nil; {
-			cell.SetAttributeString("data-label", d.plain(heading))
+			setAttribute(cell, "data-label", d.plain(heading))
 			cell, heading = cell.NextSibling(), heading.NextSibling()
 		}
 	}
 }
 
-// literal returns a node that is shown as typed.
-func literal(text string) ast.Node {
-	n := ast.NewString([]byte(text))
-	n.SetRaw(true)
-	return n
+func setAttribute(n ast.Node, name, value string) {
+	n.SetAttribute(name, text.NewMultiLineValue(value, text.IdentityDecoder))
 }
 
-// markup returns a node that is written to the page unescaped.
+// literal returns a node that is shown as typed.
+func literal(typed string) ast.Node {
+	return ast.NewText(text.NewSingleLineValue(typed, text.IdentityDecoder))
+}
+
+// markup returns a node that is written to the page unescaped. After keepAsText, a document has no other raw HTML.
 func markup(html string) ast.Node {
-	n := ast.NewString([]byte(html))
-	n.SetCode(true)
-	return n
+	return ast.NewRawHTML(text.NewMultiLineValue(html, text.IdentityDecoder))
+}
+
+func writeMarkup(w io.Writer, source []byte, n ast.Node, entering bool, _ renderer.Context) (_ ast.WalkStatus, err error) {
+	if entering {
+		_, err = n.(*ast.RawHTML).Value.WriteTo(w, source)
+	}
+	return ast.WalkContinue, err
 }
