@@ -27,7 +27,7 @@ type markdown struct {
 // renderer is CommonMark with tables and typographic quotes, and with our own links, code and names of nodes.
 func (p *parser) renderer() markdown {
 	return markdown{
-		parser: gmparser.New(gmparser.WithExtensions(extension.TableParser, extension.TypographerParser, extension.FootnoteParser)),
+		parser: gmparser.New(gmparser.WithExtensions(extension.NewTableParser(), extension.NewTypographerParser(), extension.NewFootnoteParser())),
 		renderer: gmhtml.New(
 			gmhtml.WithExtensions(
 				extension.NewTableHTMLRenderer(extension.WithTableCellAlignMethod(extension.TableCellAlignAttribute)),

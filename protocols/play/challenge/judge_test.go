@@ -122,11 +122,11 @@ func TestAMissOfANumberSaysTheNumberAndAViolationWhatBroke(t *testing.T) {
 func TestAnAttemptEndsAtWhatTheRulesForbidOrWhatMakesNoSense(t *testing.T) {
 	c := of(t, leading, n3Wins)
 	for script, want := range map[string]string{
-		"crash n3":                                  "n3 is locked in this challenge: no action can target it",
-		"crash follower\ncrash follower":            "crash is only allowed once in this challenge",
-		"pause n1":                                  "pause is not allowed in this challenge; remaining actions: crash (1 of 1), hold (2 of 2), drop (2 of 2)",
-		"crash n1\ncrash n2":                        "crash is only allowed once in this challenge; remaining actions: hold (2 of 2), drop (2 of 2)",
-		"crash n1\nhold from=n4":                    "n3 is locked in this challenge: hold would affect its links too, unless you give from= and to=",
+		"crash n3":                       "n3 is locked in this challenge: no action can target it",
+		"crash follower\ncrash follower": "crash is only allowed once in this challenge",
+		"pause n1":                       "pause is not allowed in this challenge; remaining actions: crash (1 of 1), hold (2 of 2), drop (2 of 2)",
+		"crash n1\ncrash n2":             "crash is only allowed once in this challenge; remaining actions: hold (2 of 2), drop (2 of 2)",
+		"crash n1\nhold from=n4":         "n3 is locked in this challenge: hold would affect its links too, unless you give from= and to=",
 		"crash n1\ndrop held\ndrop held\ndrop held": "drop is only allowed twice in this challenge",
 		"at 50ms crash n1":                          "the action's time must be between 118.413ms and 2118.413ms",
 		"at 3s crash n1":                            "the action's time must be between 118.413ms and",

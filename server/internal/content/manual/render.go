@@ -26,7 +26,7 @@ import (
 // newParser returns CommonMark with tables and curly quotes. Dashes, dots and angle brackets stay as typed, as in --flag.
 func newParser() parser.Parser {
 	return parser.New(parser.WithExtensions(
-		extension.TableParser,
+		extension.NewTableParser(),
 		extension.NewTypographerParser(extension.WithTypographicSubstitutions(extension.TypographicSubstitutions{
 			extension.EnDash: "", extension.EmDash: "", extension.Ellipsis: "",
 			extension.LeftAngleQuote: "", extension.RightAngleQuote: "",
