@@ -54,7 +54,7 @@ func TestAPackageThatDoesNotCompileForWASIRunsInRealTimeAndSaysWhy(t *testing.T)
 	if err := os.CopyFS(dir, os.DirFS("example")); err != nil {
 		t.Fatal(err)
 	}
-	for name, text := range map[string]string{"go.mod": "module node\ngo 1.26\n", "broken_wasip1.go": "package main\nvar _ = missing\n"} {
+	for name, text := range map[string]string{"go.mod": "module node\ngo 1.27\n", "broken_wasip1.go": "package main\nvar _ = missing\n"} {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o666); err != nil {
 			t.Fatal(err)
 		}

@@ -192,7 +192,7 @@ func TestExactMode(t *testing.T) {
 		for _, source := range []string{"package db\nimport \"syscall\"\nvar _ = syscall.Mmap", "//go:build unix\n\npackage db"} {
 			dir := t.TempDir()
 			os.Mkdir(filepath.Join(dir, "db"), 0o777)
-			for name, text := range map[string]string{"go.mod": "module shop\ngo 1.26", "db/db.go": source, "a_test.go": `package a; import _ "shop/db"`} {
+			for name, text := range map[string]string{"go.mod": "module shop\ngo 1.27", "db/db.go": source, "a_test.go": `package a; import _ "shop/db"`} {
 				os.WriteFile(filepath.Join(dir, name), []byte(text), 0o666)
 			}
 			_, err := exact.Start(t.Context(), dir, dir, os.Environ())

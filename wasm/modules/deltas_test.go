@@ -42,7 +42,7 @@ func compressedSize(t *testing.T, data []byte) int {
 
 func TestDeltas(t *testing.T) {
 	dir := t.TempDir()
-	mustWrite(t, filepath.Join(dir, "go.mod"), []byte("module tiny\n\ngo 1.26\n"))
+	mustWrite(t, filepath.Join(dir, "go.mod"), []byte("module tiny\n\ngo 1.27\n"))
 	mustWrite(t, filepath.Join(dir, "main.go"), []byte(program))
 	output(t, dir, Go("build", "", "-o", "linked.wasm", "."))
 	plain, err := shorten(mustRead(t, filepath.Join(dir, "linked.wasm")))

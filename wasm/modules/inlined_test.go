@@ -9,7 +9,7 @@ import (
 // A release of Go that lays the trees out differently fails here: its modules work, but are 1% larger.
 func TestOnlyTheRuntimesOwnTreesOfInlinedCallsAreCleared(t *testing.T) {
 	dir := t.TempDir()
-	mustWrite(t, filepath.Join(dir, "go.mod"), []byte("module tiny\n\ngo 1.26\n"))
+	mustWrite(t, filepath.Join(dir, "go.mod"), []byte("module tiny\n\ngo 1.27\n"))
 	mustWrite(t, filepath.Join(dir, "main.go"), []byte(program))
 	output(t, dir, Go("build", "", "-o", "linked.wasm", "."))
 	linked, err := segments(mustRead(t, filepath.Join(dir, "linked.wasm")))

@@ -37,7 +37,7 @@ func inner(xs []int) int { runtime.GC(); return xs[len(xs)] }
 func TestAModuleWithoutTablesOfLinesRunsAndItsTracesNameFunctions(t *testing.T) {
 	prereq.Require(t, prereq.Node)
 	dir := t.TempDir()
-	for name, text := range map[string]string{"go.mod": "module tiny\n\ngo 1.26\n", "wasm/cmd/tiny/main.go": program} {
+	for name, text := range map[string]string{"go.mod": "module tiny\n\ngo 1.27\n", "wasm/cmd/tiny/main.go": program} {
 		file := filepath.Join(dir, name)
 		if err := os.MkdirAll(filepath.Dir(file), 0o755); err != nil {
 			t.Fatal(err)

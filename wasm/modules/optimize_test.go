@@ -80,7 +80,7 @@ func mustWrite(t *testing.T, file string, data []byte) {
 func TestDirectBranches(t *testing.T) {
 	const functions = 120
 	dir := t.TempDir()
-	mustWrite(t, filepath.Join(dir, "go.mod"), []byte("module branches\n\ngo 1.26\n"))
+	mustWrite(t, filepath.Join(dir, "go.mod"), []byte("module branches\n\ngo 1.27\n"))
 	mustWrite(t, filepath.Join(dir, "main.go"), mustRead(t, "testdata/branches/main.go"))
 	mustWrite(t, filepath.Join(dir, "generated.go"), []byte(generatedFunctions(rand.New(rand.NewPCG(1, 2)), functions)))
 	output(t, dir, Go("build", "", "-o", "linked.wasm", "."))

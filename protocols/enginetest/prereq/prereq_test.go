@@ -75,7 +75,7 @@ func TestACachedSkipEndsWhenThePrerequisiteAppears(t *testing.T) {
 		}
 		write(t, filepath.Join(module, "prereq", name), string(source))
 	}
-	write(t, filepath.Join(module, "go.mod"), "module scratch\n\ngo 1.26\n")
+	write(t, filepath.Join(module, "go.mod"), "module scratch\n\ngo 1.27\n")
 	write(t, filepath.Join(module, "check", "check_test.go"), `package check
 import ("testing"; "scratch/prereq")
 func Test(t *testing.T) { prereq.Require(t, prereq.Site, prereq.NodeModules, prereq.Program("scratch-tool", "x")) }`)

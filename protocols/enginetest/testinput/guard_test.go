@@ -31,6 +31,7 @@ var exempt = map[string]string{
 	"protocols/realtest/internal/runner":          "make test-real does not use the cache",
 	"web/tests/gradingtest":                       "node reads only a bundle that esbuild built in process",
 	"web/tests/handintest":                        "node reads only a bundle that esbuild built in process",
+	"web/tests/modeltest":                         "node reads only a bundle that esbuild built in process",
 	"web/tests/readingtest":                       "node reads only a bundle that esbuild built in process",
 	"web/tests/practicetest":                      "node reads only a bundle that esbuild built in process",
 	"web/tests/roomtest":                          "node reads only a bundle that esbuild built in process",

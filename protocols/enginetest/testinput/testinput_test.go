@@ -26,7 +26,7 @@ func newModule(t *testing.T) *module {
 	// The go command caches no result that depends on a file written in the last two seconds, so files are backdated.
 	m := &module{t, t.TempDir(), time.Now().Add(-time.Hour)}
 	for name, text := range map[string]string{
-		"go.mod":                 "module scratch\n\ngo 1.26\n",
+		"go.mod":                 "module scratch\n\ngo 1.27\n",
 		"testinput/testinput.go": string(source),
 		"check/check_test.go": `package check
 import ("testing"; "scratch/testinput")

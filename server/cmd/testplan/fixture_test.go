@@ -38,7 +38,7 @@ func newFixture(t *testing.T) (root string) {
 	root = t.TempDir()
 	t.Setenv("GOWORK", "off")
 	write(t, root, map[string]string{
-		"go.mod":    "module scratch\n\ngo 1.26\n",
+		"go.mod":    "module scratch\n\ngo 1.27\n",
 		"Makefile":  "staticcheck tools:\n\t@echo make $@ $(PACKAGES)\n",
 		"README.md": "",
 		"ran/ran.go": `package ran

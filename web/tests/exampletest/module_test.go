@@ -57,7 +57,7 @@ func newModule(t *testing.T, folders ...string) *folder {
 	}
 	// The versions that Quorumlab requires are already downloaded.
 	_, requires, _ := strings.Cut(read(t, repository, "go.mod"), "\nrequire")
-	f.write("go.mod", fmt.Sprintf("module example.com/counter\n\ngo 1.26.0\n\nrequire quorumlab v0.0.0\n\nreplace quorumlab => %q\n\nrequire%s",
+	f.write("go.mod", fmt.Sprintf("module example.com/counter\n\ngo 1.27.0\n\nrequire quorumlab v0.0.0\n\nreplace quorumlab => %q\n\nrequire%s",
 		f.root, requires))
 	f.write("go.sum", read(t, repository, "go.sum"))
 	return f
@@ -66,7 +66,7 @@ func newModule(t *testing.T, folders ...string) *folder {
 // useWorkspace puts the module in a workspace with Quorumlab. Only then does Go reuse this checkout's compiled packages, instead of
 // compiling the server and all engines again.
 func (f *folder) useWorkspace() {
-	f.write("go.work", fmt.Sprintf("go 1.26.0\n\nuse .\nuse %q\n", f.root))
+	f.write("go.work", fmt.Sprintf("go 1.27.0\n\nuse .\nuse %q\n", f.root))
 	f.env = append(f.env, "GOWORK="+filepath.Join(f.dir, "go.work"))
 }
 

@@ -17,7 +17,7 @@ type files map[string]string
 
 // stub stands in for Quorumlab where the first test need not run.
 var stub = files{
-	"go.mod":                       "module quorumlab\n\ngo 1.26.0\n",
+	"go.mod":                       "module quorumlab\n\ngo 1.27.0\n",
 	"protocols/simtest/simtest.go": "package simtest\n",
 }
 

@@ -128,7 +128,7 @@ func firstVersion(path string) string {
 	return cmp.Or(match[1], match[2]) + ".0.0"
 }
 
-// laterGo returns the later of two go lines, such as "1.26.0". Either may be empty.
+// laterGo returns the later of two go lines, such as "1.27.0". Either may be empty.
 func laterGo(a, b string) string {
 	if version.Compare("go"+a, "go"+b) < 0 {
 		return b

@@ -50,7 +50,7 @@ func TestInternalPackagesCanBeImportedAtOnceAndNoFileChanges(t *testing.T) {
 		files  files  // around the module, which is in shop
 		has    string // in the nested go.mod or the notes
 	}{
-		"no dot, and an old go line": {"shop", files{"shop/go.mod": "module shop\ngo 1.13\n"}, "go 1.26.0\n"},
+		"no dot, and an old go line": {"shop", files{"shop/go.mod": "module shop\ngo 1.13\n"}, "go 1.27.0\n"},
 		"no go line":                 {"shop", files{"shop/go.mod": "module shop\n"}, "shop => ..\n"},
 		"major version": {"shop.example/shop/v2", files{"shop/go.mod": "module shop.example/shop/v2\n"},
 			"module shop.example/shop/v2/simtests\n"},
@@ -115,7 +115,7 @@ func TestTheParentsDownloadedDependenciesAreReadyToo(t *testing.T) {
 
 func TestAPackageThatIsWrittenLaterCanBeImported(t *testing.T) {
 	isolate(t)
-	dir := files{"go.mod": "module shop\ngo 1.26.0\n"}.write(t, t.TempDir())
+	dir := files{"go.mod": "module shop\ngo 1.27.0\n"}.write(t, t.TempDir())
 	made := mustInit(t, dir, stub.write(t, t.TempDir()))
 	files{"internal/stock/stock.go": "package stock\n"}.write(t, dir)
 	run(t, made.Dir, "go", "build", "shop/internal/stock")
@@ -125,7 +125,7 @@ func TestTheDefaultSourceIsTheOneInTheUsersGoMod(t *testing.T) {
 	isolate(t)
 	top := t.TempDir()
 	stub.write(t, filepath.Join(top, "lab"))
-	dir := files{"go.mod": "module shop\ngo 1.26.0\nrequire quorumlab v0.0.0\nreplace quorumlab => ../lab\n"}.write(t, top+"/shop")
+	dir := files{"go.mod": "module shop\ngo 1.27.0\nrequire quorumlab v0.0.0\nreplace quorumlab => ../lab\n"}.write(t, top+"/shop")
 	made := mustInit(t, dir, "")
 	told := snapshot(t, made.Dir)["go.mod"] + strings.Join(made.Notes, "\n")
 	if !strings.Contains(told, "quorumlab => ../../lab\n") || !strings.Contains(told, "-droprequire=quorumlab") {
