@@ -33,7 +33,7 @@ func Process() string { return ProcessOf(ownHeader()) }
 
 // ProcessOf is like [Process] for the goroutine of a stack trace.
 func ProcessOf(stack string) string {
-	_, rest, _ := strings.Cut(header(stack), strconv.Quote(processLabel)+`: "`)
+	_, rest, _ := strings.Cut(header(stack), processLabel+`: "`) // the runtime quotes an ID because of its #
 	id, _, _ := strings.Cut(rest, `"`)
 	return id
 }
