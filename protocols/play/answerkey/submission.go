@@ -1,9 +1,6 @@
 package answerkey
 
-import (
-	"encoding/json"
-	"slices"
-)
+import "slices"
 
 // An answer is what a student did about one item. It is empty if they did nothing.
 type answer struct {
@@ -27,36 +24,26 @@ func IsSubmission(text string) bool {
 	return ok
 }
 
-// An object is a JSON object whose members are decoded only on request. Struct fields would match names in any case, which a lesson's
-// page doesn't. Values of type any would be decoded recursively, and deeply nested junk would overflow a browser's stack.
-type object map[string]json.RawMessage
-
-// member returns the zero value for a member that is missing or has another type.
-func member[T any](o object, name string) (value T) {
-	if json.Unmarshal(o[name], &value) != nil {
-		return *new(T)
-	}
-	return value
-}
-
 func parseSubmission(text string) (s submission, ok bool) {
-	var all object
-	err := json.Unmarshal([]byte(text), &all)
-	list := member[[]json.RawMessage](all, "answers")
-	if err != nil || list == nil || member[float64](all, "version") != Version {
+	all := decodeObject(text)
+	list, ok := all["answers"].([]any)
+	if !ok || member[float64](all, "version") != Version {
 		return s, false
 	}
 	s.language = member[string](all, "language")
 	for _, entry := range list {
-		var o object
-		if json.Unmarshal(entry, &o) != nil {
+		o, ok := entry.(object)
+		if !ok {
 			continue
 		}
-		s.answers = append(s.answers, answer{
+		a := answer{
 			id: member[string](o, "id"), asked: member[string](o, "asked"),
-			choice: member[string](o, "choice"), chose: member[string](o, "chose"),
-			text: member[string](o, "text"), actions: member[*string](o, "actions"),
-		})
+			choice: member[string](o, "choice"), chose: member[string](o, "chose"), text: member[string](o, "text"),
+		}
+		if actions, ok := o["actions"].(string); ok {
+			a.actions = &actions
+		}
+		s.answers = append(s.answers, a)
 	}
 	return s, true
 }
