@@ -8,9 +8,9 @@ import (
 // A function with inlined calls has a tree of them, by which a stack trace shows each as a frame. Traces leave out the
 // runtime's own functions, so their trees can go. That pays for inlining in the runtime, whose code is no larger for it.
 
-// The layout of runtime.moduledata and runtime.inlinedCall. Offsets and sizes are in bytes.
+// The layout of runtime.moduledata and runtime.inlinedCall in Go 1.27. Offsets and sizes are in bytes.
 const (
-	moduleOther = 40 * 8 // the address to which the offsets of functions' other data are relative
+	moduleOther = 43 * 8 // the address to which the offsets of functions' other data are relative
 
 	callPadding = 1 // three bytes of zeros
 	callName    = 4 // the offset of the callee's name in the table of names
