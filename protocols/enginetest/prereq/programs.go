@@ -8,8 +8,13 @@ import (
 	"strings"
 )
 
-// Node checks that Node.js is installed.
-func Node() error { return Program("node", "nodejs")() }
+// Node checks that Node.js is installed. Debian's package is too old to recommend.
+func Node() error {
+	if _, err := LookPath("node"); err != nil {
+		return &Missing{Reason: "node is not installed; get it from https://nodejs.org/en/download"}
+	}
+	return nil
+}
 
 // Program returns a check that [LookPath] finds a program. The reason for a skip names the Debian package.
 func Program(name, debianPackage string) Check {

@@ -84,7 +84,7 @@ func TestMakeRunShowsALiveClusterThenTheSiteAndThenEachEdit(t *testing.T) {
 }
 
 func TestMakeRunSaysAtOnceThatItsPortIsTaken(t *testing.T) {
-	prereq.Require(t, prereq.Program("node", "nodejs"))
+	prereq.Require(t, prereq.Node)
 	taken, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
