@@ -8,7 +8,7 @@ import (
 	"github.com/yuin/goldmark/v2/renderer"
 )
 
-// takeFootnotes moves the definitions of footnotes from doc to a document of their own, so that they are no blocks of the lesson.
+// takeFootnotes moves footnote definitions from doc to a separate document, so that they don't count as blocks of the lesson.
 // Of two with the same label, the first counts. The result also has a copy of each reference, because the renderer lists only
 // the footnotes that their document refers to.
 func takeFootnotes(doc ast.Node, source []byte) ast.Node {
