@@ -34,7 +34,8 @@ func TestASubmissionIsReadAsPackageJSONReadsIt(t *testing.T) {
 		var want object
 		valid := json.Unmarshal([]byte(text), &want) == nil
 		got := decodeObject(text)
-		if (got != nil) != valid || valid && (got["version"] != want["version"] || member[string](got, "language") != member[string](want, "language") ||
+		if (got != nil) != valid || valid && (member[float64](got, "version") != member[float64](want, "version") ||
+			member[string](got, "language") != member[string](want, "language") ||
 			len(member[[]any](got, "answers")) != len(member[[]any](want, "answers"))) {
 			t.Fatalf("%s: got %v, want %v", text, got, want)
 		}
