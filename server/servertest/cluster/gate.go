@@ -3,6 +3,7 @@ package cluster
 import (
 	"io"
 	"net"
+	"sync"
 	"sync/atomic"
 	"time"
 )
@@ -11,6 +12,10 @@ import (
 type Gate struct {
 	net.Listener
 	shut atomic.Bool
+
+	mu   sync.Mutex
+	cut  bool
+	open map[net.Conn]bool
 }
 
 // NewGate opens a way to an address.
@@ -19,7 +24,7 @@ func NewGate(to string) (*Gate, error) {
 	if err != nil {
 		return nil, err
 	}
-	g := &Gate{Listener: l}
+	g := &Gate{Listener: l, open: map[net.Conn]bool{}}
 	go func() {
 		for {
 			from, err := l.Accept()
@@ -35,8 +40,46 @@ func NewGate(to string) (*Gate, error) {
 // Shut shuts the gate, or opens it again.
 func (g *Gate) Shut(is bool) { g.shut.Store(is) }
 
+// Cut closes every connection, and each new one, until it is called with false.
+func (g *Gate) Cut(is bool) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if g.cut = is; is {
+		for c := range g.open {
+			c.Close()
+		}
+	}
+}
+
+// Close closes the gate's listener and connections.
+func (g *Gate) Close() error {
+	g.Cut(true)
+	g.Shut(false)
+	return g.Listener.Close()
+}
+
+// admit records a connection, unless the gate is cut.
+func (g *Gate) admit(c net.Conn) bool {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	if !g.cut {
+		g.open[c] = true
+	}
+	return !g.cut
+}
+
+func (g *Gate) release(c net.Conn) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	delete(g.open, c)
+	c.Close()
+}
+
 func (g *Gate) pass(from net.Conn, to string) {
-	defer from.Close()
+	defer g.release(from)
+	if !g.admit(from) {
+		return
+	}
 	g.wait()
 	c, err := net.Dial("tcp", to)
 	if err != nil {
