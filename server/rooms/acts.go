@@ -202,6 +202,9 @@ func (r *room) unsaved(err error) roomlog.Void {
 	return v
 }
 
+const logCut = "A storage failure on the server lost the end of this room's log. You can watch the earlier part, but not join it or " +
+	"change it. Create a new room from here."
+
 // meant is what an error of the journal means to people, and what they can do.
 func meant(err error) roomlog.Void {
 	switch {
@@ -209,6 +212,8 @@ func meant(err error) roomlog.Void {
 		return roomlog.Void{Reason: roomlog.Limit, Say: "This room's log is full. Create a new room from here."}
 	case errors.Is(err, journal.ErrStoreFull):
 		return roomlog.Void{Reason: wire.NoRoom, Say: diskFull}
+	case errors.Is(err, journal.ErrIncomplete):
+		return roomlog.Void{Reason: roomlog.Limit, Say: logCut}
 	case errors.Is(err, journal.ErrBusy):
 		return roomlog.Void{Reason: "rate", Say: "Actions are arriving faster than the server can save them. Wait a moment and try again."}
 	case errors.Is(err, journal.ErrAway), errors.Is(err, journal.ErrUnknown), errors.Is(err, context.DeadlineExceeded):
@@ -220,7 +225,7 @@ func meant(err error) roomlog.Void {
 // note writes an entry of the server's own. Nobody waits for it: what is still true is written again.
 func (r *room) note(e roomlog.Entry) {
 	log := func(err error) {
-		if err != nil && !errors.Is(err, journal.ErrStoreFull) && r.ctx.Err() == nil { // of a full store the journal says so once
+		if err != nil && !errors.Is(err, journal.ErrStoreFull) && !r.cut.Load() && r.ctx.Err() == nil { // those two are reported elsewhere
 			r.Log.Warn("rooms: failed to save a log entry", slog.String("room", r.id), slog.String("is", e.Is), slog.Any("error", err))
 		}
 	}

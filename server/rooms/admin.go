@@ -12,7 +12,6 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/server/internal/coursework/assignments"
 	"quorumlab/server/internal/coursework/classes"
 	"quorumlab/server/internal/storage/admin"
 	"quorumlab/server/internal/storage/retention"
@@ -41,7 +40,7 @@ func (a administration) readable(ctx context.Context) error {
 	if err := a.opened(ctx); err != nil {
 		return err
 	}
-	if err := a.journal.Health(); err != nil && !errors.Is(err, journal.ErrStoreFull) {
+	if err := a.journal.Health(); !canRead(err) {
 		return fmt.Errorf("%w; see the server's log", err)
 	}
 	return nil
@@ -51,7 +50,7 @@ func (a administration) List(ctx context.Context, _ admin.Request) (l admin.List
 	if err := a.readable(ctx); err != nil {
 		return l, err
 	}
-	items, errItems := a.items(ctx, assignments.Store.Inspect)
+	items, errItems := a.items(ctx)
 	sizes, errSizes := a.journal.Sizes(ctx)
 	usage, errUsage := a.journal.Usage(ctx)
 	for i := range items {
@@ -80,7 +79,7 @@ func (a administration) find(ctx context.Context, target string) (item admin.Ite
 		item, err = a.classItem(ctx, id)
 	}
 	if errors.Is(err, errNoItem) {
-		item, err = a.assignmentItem(ctx, id, assignments.Store.Inspect)
+		item, err = a.assignmentItem(ctx, id)
 	}
 	if errors.Is(err, errNoItem) {
 		item, err = a.roomItem(ctx, id)
@@ -128,8 +127,9 @@ func (a administration) Extend(ctx context.Context, r admin.Request) (admin.Item
 		if item.Kind != admin.Room {
 			return a.courseworkStores()[item.Kind].Extend(ctx, item.ID, r.Until.UnixMilli())
 		}
-		return a.updateRecord(ctx, item.ID, func(rec *record) {
+		return a.updateRecord(ctx, item.ID, func(_ context.Context, rec *record) error {
 			rec.Until, rec.Mark = max(rec.Until, r.Until.Unix()), retention.Mark{}
+			return nil
 		})
 	})
 }
@@ -151,28 +151,26 @@ func (a administration) TeacherLink(ctx context.Context, r admin.Request) (admin
 	})
 }
 
-func (a administration) Verify(ctx context.Context, _ admin.Request) (v admin.Verdict, err error) {
-	if err := a.opened(ctx); err != nil {
-		return v, err
-	}
-	v.Faults, err = a.journal.Verify()
-	v.External = errors.Is(err, journal.ErrExternal)
-	if err != nil && !v.External {
-		return v, err
-	}
+func (a administration) Verify(ctx context.Context, _ admin.Request) (v admin.Verdict, _ error) {
 	if err := a.readable(ctx); err != nil {
 		return v, err
 	}
-	v.Items, err = a.audit(ctx, assignments.Store.Verify)
+	report, err := a.journal.Verify(ctx)
+	v = admin.Verdict{Faults: report.Damage, Lost: report.Lost, External: a.Journal.URL != ""}
+	if err != nil || len(v.Faults) > 0 { // reading the items would start a repair
+		return v, err
+	}
+	v.Items, err = a.audit(ctx)
 	return v, err
 }
 
 func (a administration) Repair(ctx context.Context, r admin.Request) (admin.Verdict, error) {
 	err := a.opened(ctx)
-	if err == nil {
-		err = a.journal.Repair(a.ctx, r.AcceptLoss)
-	} else {
+	if err != nil {
 		err = a.openJournal(r.AcceptLoss)
+	}
+	if err == nil {
+		err = a.journal.Repair(ctx, r.AcceptLoss)
 	}
 	if err != nil {
 		return admin.Verdict{}, err
@@ -184,5 +182,5 @@ func (a administration) Backup(ctx context.Context, w io.Writer) error {
 	if err := a.opened(ctx); err != nil {
 		return err
 	}
-	return a.journal.Backup(w)
+	return a.journal.Backup(ctx, w)
 }

@@ -16,12 +16,9 @@ import (
 
 var errNoItem = errors.New("no such room or assignment")
 
-// An inspection is [assignments.Store.Inspect] or the slower [assignments.Store.Verify].
-type inspection func(assignments.Store, context.Context, string) (assignments.Roster, error)
-
 // audit describes everything that is stored, and logs and counts what is damaged.
-func (h *Rooms) audit(ctx context.Context, inspect inspection) ([]admin.Item, error) {
-	items, err := h.items(ctx, inspect)
+func (h *Rooms) audit(ctx context.Context) ([]admin.Item, error) {
+	items, err := h.items(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -37,7 +34,7 @@ func (h *Rooms) audit(ctx context.Context, inspect inspection) ([]admin.Item, er
 	return items, nil
 }
 
-func (h *Rooms) items(ctx context.Context, inspect inspection) (items []admin.Item, failed error) {
+func (h *Rooms) items(ctx context.Context) (items []admin.Item, failed error) {
 	add := func(item admin.Item, err error) {
 		if err == nil {
 			items = append(items, item)
@@ -46,7 +43,7 @@ func (h *Rooms) items(ctx context.Context, inspect inspection) (items []admin.It
 		}
 	}
 	assigned, errAssigned := h.assignmentStore(nil).IDs(ctx)
-	rooms, errRooms := h.storedRooms(ctx)
+	rooms, errRooms := h.journal.RoomIDs(ctx)
 	taught, errTaught := h.classStore().IDs(ctx)
 	if err := errors.Join(errAssigned, errRooms, errTaught); err != nil {
 		return nil, err
@@ -55,10 +52,10 @@ func (h *Rooms) items(ctx context.Context, inspect inspection) (items []admin.It
 		add(h.classItem(ctx, id))
 	}
 	for _, id := range assigned {
-		add(h.assignmentItem(ctx, id, inspect))
+		add(h.assignmentItem(ctx, id))
 	}
-	for _, room := range rooms {
-		add(h.roomItem(ctx, room.id))
+	for _, id := range rooms {
+		add(h.roomItem(ctx, id))
 	}
 	return items, failed
 }
@@ -79,17 +76,14 @@ func (h *Rooms) classItem(ctx context.Context, id string) (admin.Item, error) {
 	return item, err
 }
 
-func (h *Rooms) assignmentItem(ctx context.Context, id string, inspect inspection) (admin.Item, error) {
+func (h *Rooms) assignmentItem(ctx context.Context, id string) (admin.Item, error) {
 	item := admin.Item{ID: id, Kind: admin.Assignment}
-	roster, err := inspect(h.assignmentStore(nil), ctx, id)
+	roster, err := h.assignmentStore(nil).Inspect(ctx, id)
 	switch {
 	case errors.Is(err, assignments.ErrGone):
 		return item, errNoItem
 	case errors.Is(err, assignments.ErrDamaged):
 		item.Damage = []string{"The assignment's own record is lost, so it can't be opened."}
-		return item, nil
-	case errors.Is(err, journal.ErrStoreFull):
-		item.Title = "waiting for space to be migrated"
 		return item, nil
 	case err != nil:
 		return item, err
@@ -110,17 +104,22 @@ func (h *Rooms) assignmentItem(ctx context.Context, id string, inspect inspectio
 
 func (h *Rooms) roomItem(ctx context.Context, id string) (admin.Item, error) {
 	item := admin.Item{ID: id, Kind: admin.Room}
-	rec, revision, err := h.storedRecord(ctx, id)
-	if err != nil {
-		return item, err
-	}
-	if rec.Gone || revision == 0 {
+	rec, err := h.storedRecord(ctx, id)
+	switch {
+	case errors.Is(err, journal.ErrLost):
+		item.Damage = []string{"The room's own record is lost, so it can't be opened."}
+		return item, nil
+	case rec.Gone, errors.Is(err, journal.ErrNothing):
 		return item, errNoItem
 	}
+	log, other, errLost := h.journal.Lost(ctx, id)
+	if err := errors.Join(err, errLost); err != nil {
+		return item, err
+	}
 	item.Title, item.Created, item.Hidden = rec.Code, time.Unix(rec.Opened, 0), rec.Hidden()
-	switch log, other := h.journal.Lost(id); {
+	switch {
 	case log:
-		item.Damage = []string{"Part of the room's log is lost, so it can't be opened."}
+		item.Damage = []string{"Part of the room's log is lost, so it can only be viewed, up to that point."}
 	case other:
 		item.Damage = []string{"Poll answers, challenge attempts or the class plan are lost."}
 	}

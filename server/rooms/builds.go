@@ -62,10 +62,13 @@ func (h *Rooms) keepEngines(j *journal.Journal, now time.Time) (saved map[string
 	if saved, err = j.Builds(ctx); err != nil || own == "" || now.Sub(saved[own]) < renewTime {
 		return saved, err
 	}
+	if err := j.RenewBuild(ctx, own); !errors.Is(err, journal.ErrNothing) {
+		return saved, err
+	}
 	if err := j.Space(); err != nil {
 		return saved, err
 	}
-	defer debug.FreeOSMemory() // the archive and the log store's copies of it are 50 MB, which an idle server would hold for minutes
+	defer debug.FreeOSMemory() // the archive is tens of megabytes, which an idle server would hold for minutes
 	packed, err := h.Engines.Pack()
 	if err != nil {
 		return saved, err

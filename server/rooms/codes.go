@@ -112,16 +112,13 @@ func (h *Rooms) roomOf(ctx context.Context, code string) (string, error) {
 	return room, err
 }
 
-// recordForCode returns a room's record if typed is still its join code. The first read may be stale, so a mismatch is
-// rechecked against the latest record.
-func (h *Rooms) recordForCode(ctx context.Context, room, typed string) (rec record, err error) {
-	code, _ := journal.ReadCode(typed)
-	for _, read := range []func(context.Context, string, string) ([]byte, error){h.journal.Kept, h.journal.Latest} {
-		if rec, err = h.recordBy(ctx, room, read); err != nil || rec.Code == code {
-			return rec, err
-		}
+// recordForCode returns a room's record if typed is still its join code.
+func (h *Rooms) recordForCode(ctx context.Context, room, typed string) (record, error) {
+	rec, err := h.record(ctx, room)
+	if code, _ := journal.ReadCode(typed); err == nil && rec.Code != code {
+		err = errNoRoom
 	}
-	return rec, errNoRoom
+	return rec, err
 }
 
 // checkCode reports whether a code is a join code, a transfer code or invalid, before the user enters a nickname. It has

@@ -1,18 +1,13 @@
 package rooms
 
 import (
+	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"log/slog"
-	"maps"
-	"slices"
 	"strconv"
 	"time"
 
-	"github.com/google/uuid"
-
-	"quorumlab/server/internal/coursework/assignments"
 	"quorumlab/server/internal/coursework/classes"
 	"quorumlab/server/internal/storage/retention"
 	"quorumlab/server/rooms/journal"
@@ -39,56 +34,43 @@ func (r *room) see() {
 
 // keepSeen never moves a room's last use back, or a visit under a slow clock would make the room expire.
 func (h *Rooms) keepSeen(ctx context.Context, id string, at time.Time) error {
-	for {
-		text, revision, err := h.journal.Revision(ctx, id, seenName)
-		if err != nil && !errors.Is(err, journal.ErrNothing) {
-			return err
+	documents := h.journal.Rooms()
+	return documents.Update(ctx, id, func(ctx context.Context) error {
+		if rec, err := h.storedRecord(ctx, id); err != nil || rec.Gone {
+			return ignore(err, journal.ErrNothing)
 		}
-		if seen, err := strconv.ParseInt(string(text), 10, 64); err == nil && seen >= at.Unix() {
+		if seen, err := h.lastSeen(ctx, id); err == nil && seen.Unix() >= at.Unix() {
 			return nil
 		}
-		err = h.journal.Replace(ctx, id, seenName, strconv.AppendInt(nil, at.Unix(), 10), revision)
-		if !errors.Is(err, journal.ErrChanged) {
-			return err
-		}
-	}
+		return documents.Put(ctx, id, seenName, strconv.AppendInt(nil, at.Unix(), 10))
+	})
 }
 
-// A storedRoom is an ID under which the rooms' streams have something.
-type storedRoom struct {
-	id      string
-	hasData bool // besides its record
+// lastSeen returns journal.ErrNothing if nobody has been in the room.
+func (h *Rooms) lastSeen(ctx context.Context, id string) (time.Time, error) {
+	text, err := h.journal.Rooms().Get(ctx, id, seenName)
+	if err != nil {
+		return time.Time{}, err
+	}
+	seen, err := strconv.ParseInt(string(text), 10, 64)
+	return time.Unix(seen, 0), err
 }
 
-func (h *Rooms) storedRooms(ctx context.Context) (all []storedRoom, _ error) {
-	documents, errDocuments := h.journal.Rooms().Names(ctx, "*", ">")
-	hasData, errLogs := h.journal.Logs(ctx)
-	if err := errors.Join(errDocuments, errLogs); err != nil {
-		return nil, err
+func ignore(err, harmless error) error {
+	if errors.Is(err, harmless) {
+		return nil
 	}
-	for id, names := range documents {
-		if !slices.ContainsFunc(names, assignments.IsDocument) { // an assignment that is not migrated yet
-			hasData[id] = hasData[id] || !slices.Equal(names, []string{recordName})
-		}
-	}
-	for _, id := range slices.Sorted(maps.Keys(hasData)) {
-		if uuid.Validate(id) == nil {
-			all = append(all, storedRoom{id, hasData[id]})
-		}
-	}
-	return all, nil
+	return err
 }
 
 // sweep hides the rooms whose time is over, purges those that have been hidden for long enough, and removes the engines that none needs.
 func (h *Rooms) sweep(now time.Time, up retention.Uptime) error {
-	rooms, failed := h.storedRooms(h.ctx)
+	ids, failed := h.journal.RoomIDs(h.ctx)
 	needed := map[string]bool{}
-	for _, room := range rooms { // a failure in one room doesn't stop the sweep
-		build, err := h.sweepRoom(room, now, up)
+	for _, id := range ids { // a failure in one room doesn't stop the sweep
+		build, err := h.sweepRoom(id, now, up)
 		needed[build] = true
-		if !errors.Is(err, journal.ErrChanged) { // the next sweep looks again
-			failed = errors.Join(failed, err)
-		}
+		failed = errors.Join(failed, err)
 	}
 	if failed != nil { // a room that wasn't read may need any build
 		return failed
@@ -96,50 +78,66 @@ func (h *Rooms) sweep(now time.Time, up retention.Uptime) error {
 	return h.tendBuilds(now, needed)
 }
 
-// sweepRoom returns the build that the room still needs. Data without a record counts as a room that expired long ago.
-func (h *Rooms) sweepRoom(room storedRoom, now time.Time, up retention.Uptime) (build string, _ error) {
-	rec, revision, err := h.storedRecord(h.ctx, room.id)
+// sweepRoom returns the build that the room still needs.
+func (h *Rooms) sweepRoom(id string, now time.Time, up retention.Uptime) (build string, _ error) {
+	var rec record
+	var step retention.Step
+	err := h.journal.Rooms().Update(h.ctx, id, func(ctx context.Context) (err error) {
+		rec, step, err = h.advance(ctx, id, now, up)
+		return err
+	})
 	if err != nil {
 		return "", err
 	}
-	if rec.Gone {
-		return "", h.sweepGone(room, rec, revision, up)
+	h.noteStep(step, "room", id)
+	switch {
+	case rec.Gone:
+		h.leave(id, errGone)
+	case rec.Hidden():
+		h.leave(id, errExpired)
 	}
-	until, err := h.expires(h.ctx, room.id, rec)
-	if errors.Is(err, classes.ErrGone) {
-		return "", h.retire(h.ctx, room.id, rec, revision)
-	}
-	if err != nil {
-		return rec.Build, err
-	}
-	build = rec.Build
-	step := rec.Advance(now.After(until), up)
-	switch step {
-	case retention.Purge:
-		build, err = "", h.retire(h.ctx, room.id, rec, revision)
-	case retention.Hide, retention.Unhide:
-		err = h.replaceRecord(h.ctx, room.id, rec, revision)
-	}
-	if err != nil {
-		return rec.Build, err
-	}
-	h.noteStep(step, "room", room.id)
-	if rec.Hidden() {
-		h.leave(room.id, errExpired)
-	}
-	return build, nil
+	return rec.Build, nil
 }
 
-// sweepGone purges what a crash has left of a deleted room, and eventually its record.
-func (h *Rooms) sweepGone(room storedRoom, rec record, revision uint64, up retention.Uptime) error {
-	h.leave(room.id, errGone)
+// advance takes a room's next step toward its deletion, and returns its record afterward. Data without a record counts as a room that
+// expired long ago. If the record is lost, only an administrator deletes the room.
+func (h *Rooms) advance(ctx context.Context, id string, now time.Time, up retention.Uptime) (record, retention.Step, error) {
+	rec, err := h.storedRecord(ctx, id)
+	if err != nil && err != journal.ErrNothing {
+		return rec, retention.None, ignore(err, journal.ErrLost)
+	}
+	if rec.Gone {
+		return rec, retention.None, h.sweepGone(ctx, id, rec, up)
+	}
+	until, err := h.expires(ctx, id, rec)
+	if errors.Is(err, classes.ErrGone) {
+		return record{Gone: true}, retention.None, h.remove(ctx, id)
+	}
+	if err != nil {
+		return rec, retention.None, err
+	}
+	switch step := rec.Advance(now.After(until), up); step {
+	case retention.None:
+		return rec, step, nil
+	case retention.Purge:
+		return record{Gone: true}, step, h.remove(ctx, id)
+	default:
+		return rec, step, h.keepRecord(ctx, id, rec)
+	}
+}
+
+// sweepGone purges what was still in flight when a room was deleted, and eventually its record.
+func (h *Rooms) sweepGone(ctx context.Context, id string, rec record, up retention.Uptime) error {
+	others, err := h.journal.HasMoreThan(ctx, id, recordName)
 	switch {
-	case room.hasData:
-		return h.retire(h.ctx, room.id, rec, revision)
+	case err != nil:
+		return err
+	case others:
+		return h.remove(ctx, id)
 	case rec.Advance(true, up) == retention.Hide:
-		return h.replaceRecord(h.ctx, room.id, rec, revision)
+		return h.keepRecord(ctx, id, rec)
 	case up.Total-*rec.HiddenAt > goneTime:
-		return h.journal.Forget(h.ctx, room.id, recordName)
+		return h.journal.Purge(ctx, id)
 	}
 	return nil
 }
@@ -155,17 +153,14 @@ func (h *Rooms) leave(id string, why farewell) {
 }
 
 // times are when a room was last used, and when its time is over if nobody comes any more.
-func (h *Rooms) times(id string, rec record) (used, until time.Time, err error) {
+func (h *Rooms) times(ctx context.Context, id string, rec record) (used, until time.Time, err error) {
 	opened := time.Unix(rec.Opened, 0)
-	text, err := h.journal.Kept(h.ctx, id, seenName)
-	if errors.Is(err, journal.ErrNothing) {
+	switch used, err = h.lastSeen(ctx, id); {
+	case errors.Is(err, journal.ErrLost): // it may have been used a moment ago
+		used, err = h.now(), nil
+	case errors.Is(err, journal.ErrNothing):
 		return opened, rec.extend(opened.Add(emptyTime)), nil
 	}
-	if err != nil {
-		return used, until, err
-	}
-	seen, err := strconv.ParseInt(string(text), 10, 64)
-	used = time.Unix(seen, 0)
 	until = used.Add(h.Keep)
 	if last := opened.Add(oldestTime); last.Before(until) {
 		until = last
@@ -182,7 +177,7 @@ func (h *Rooms) expires(ctx context.Context, id string, rec record) (time.Time, 
 		}
 		rec.Until = max(rec.Until, time.UnixMilli(needed).Unix())
 	}
-	_, until, err := h.times(id, rec)
+	_, until, err := h.times(ctx, id, rec)
 	return until, err
 }
 
@@ -191,25 +186,9 @@ func (r record) extend(until time.Time) time.Time { return time.Unix(max(until.U
 
 // remove forgets all of a room but that it was there.
 func (h *Rooms) remove(ctx context.Context, id string) error {
-	for {
-		rec, revision, err := h.storedRecord(ctx, id)
-		if err == nil {
-			err = h.retire(ctx, id, rec, revision)
-		}
-		if !errors.Is(err, journal.ErrChanged) {
-			return err
-		}
-	}
-}
-
-// retire removes a room unless its record has changed. A code that a crash leaves behind leads to the record, which says that it is gone.
-func (h *Rooms) retire(ctx context.Context, id string, rec record, revision uint64) error {
-	gone, err := json.Marshal(record{Opened: rec.Opened, Gone: true, Mark: rec.Mark})
-	if err != nil {
-		return err
-	}
-	if err := h.journal.Retire(ctx, id, recordName, gone, revision); err != nil || rec.Code == "" {
-		return err
-	}
-	return h.journal.DropCode(ctx, rec.Code)
+	return h.journal.Rooms().Update(ctx, id, func(ctx context.Context) error {
+		rec, err := h.storedRecord(ctx, id)
+		gone := record{Opened: rec.Opened, Gone: true, Mark: rec.Mark}
+		return cmp.Or(ignore(err, journal.ErrNothing), h.journal.Purge(ctx, id), h.journal.DropCode(ctx, rec.Code), h.keepRecord(ctx, id, gone))
+	})
 }

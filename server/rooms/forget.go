@@ -117,7 +117,7 @@ func (r *room) erase(ctx context.Context, p int) error {
 	}
 	for _, names := range attemptsOf(p) {
 		if err == nil {
-			err = r.journal.Forget(ctx, r.id, names)
+			err = r.journal.Rooms().Forget(ctx, r.id, names)
 		}
 	}
 	return err

@@ -41,17 +41,18 @@ func (f farewell) refusal() refusal {
 }
 
 var (
-	errHello   = farewell{wire.Malformed, "The first frame must be a version 1 hello.", -1}
-	errLate    = farewell{wire.TooSlow, "Connecting to the room took too long. You will reconnect automatically.", 300}
-	errPass    = farewell{wire.BadPass, "Your access to this room is no longer valid. Join again with the join code.", -1}
-	errCode    = farewell{wire.BadPass, "This join code is wrong or has changed. Ask your teacher for the current one.", -1}
-	errGone    = farewell{wire.Ended, "This room has ended and its log was deleted.", -1}
-	errExpired = farewell{wire.Ended, "This room has expired. The site administrator can still restore it for a few days.", -1}
-	errDamaged = farewell{wire.Ended, "A storage failure on the server damaged this room. Create a new room, or ask the site administrator to restore a backup.", -1}
-	errOld     = farewell{wire.Ended, "This room has reached the maximum age of 60 days. Create a new room to continue.", -1}
-	errOut     = farewell{wire.SentOut, "You were removed and can't rejoin until the teacher readmits you.", -1}
-	errFull    = farewell{wire.Full, "This room has reached its limit of 600 connections. Try again later.", 60_000}
-	errCutOff  = farewell{wire.CutOff, "Rooms are temporarily unavailable. You will reconnect automatically.", 3000}
+	errHello    = farewell{wire.Malformed, "The first frame must be a version 1 hello.", -1}
+	errLate     = farewell{wire.TooSlow, "Connecting to the room took too long. You will reconnect automatically.", 300}
+	errPass     = farewell{wire.BadPass, "Your access to this room is no longer valid. Join again with the join code.", -1}
+	errCode     = farewell{wire.BadPass, "This join code is wrong or has changed. Ask your teacher for the current one.", -1}
+	errGone     = farewell{wire.Ended, "This room has ended and its log was deleted.", -1}
+	errExpired  = farewell{wire.Ended, "This room has expired. The site administrator can still restore it for a few days.", -1}
+	errDamaged  = farewell{wire.Ended, "A storage failure on the server damaged this room. Create a new room, or ask the site administrator to restore a backup.", -1}
+	errOld      = farewell{wire.Ended, "This room has reached the maximum age of 60 days. Create a new room to continue.", -1}
+	errOut      = farewell{wire.SentOut, "You were removed and can't rejoin until the teacher readmits you.", -1}
+	errFull     = farewell{wire.Full, "This room has reached its limit of 600 connections. Try again later.", 60_000}
+	errJoinLost = farewell{wire.Ended, "A storage failure on the server lost the end of this room's log, with your place in it. You can still watch the earlier part with its code, without a name.", -1}
+	errCutOff   = farewell{wire.CutOff, "Rooms are temporarily unavailable. You will reconnect automatically.", 3000}
 )
 
 // connect answers /ws.
@@ -118,7 +119,7 @@ func (h *Rooms) welcome(s *socket) error {
 	}
 	ctx, cancel := context.WithTimeout(s.ctx, answerTime)
 	defer cancel()
-	if err := h.Ready(); err != nil && !errors.Is(err, journal.ErrStoreFull) { // of a full one the log can be read
+	if err := h.Ready(); !canRead(err) {
 		return err
 	}
 	if hello, err = h.admit(ctx, s.from, hello); err != nil {
@@ -184,7 +185,7 @@ func (r *room) reach(ctx context.Context, hello wire.Hello) {
 		there := hello.Who == "" || r.participant(hello.Who) > 0
 		long := len(r.tape.entries) >= hello.N
 		r.mu.Unlock()
-		if there && (long || try >= newsTries) || !r.pause(newsTime) {
+		if r.cut.Load() || there && (long || try >= newsTries) || !r.pause(newsTime) {
 			return
 		}
 	}
@@ -197,6 +198,8 @@ func (r *room) enter(s *socket, hello wire.Hello, code string) error {
 	w := wire.Welcome{M: "welcome", V: wire.Version, Room: r.id, Code: code, N: len(r.tape.entries), H: r.horizon(), Build: r.build, Keep: int(r.Keep.Seconds())}
 	who := r.participant(hello.Who)
 	switch {
+	case hello.Who != "" && who == 0 && r.cut.Load():
+		return errJoinLost
 	case hello.Who != "" && who == 0: // the pass is right, so they will be
 		return errCutOff
 	case r.sentOut(who):

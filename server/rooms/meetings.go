@@ -151,7 +151,7 @@ func (r *room) isAbandoned(ctx context.Context) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	used, _, err := r.times(r.id, rec)
+	used, _, err := r.times(ctx, r.id, rec)
 	return err == nil && r.Rooms.now().Sub(used) > abandonedTime, err
 }
 

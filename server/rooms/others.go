@@ -77,9 +77,8 @@ type neighbour struct {
 func (r *room) tellOthers(w word) {
 	text, err := json.Marshal(w)
 	if err == nil {
-		err = r.journal.Tell(r.id, text)
-	}
-	if err != nil {
+		r.journal.Tell(r.id, text)
+	} else {
 		r.Log.Debug("rooms: failed to notify other instances", slog.Any("error", err))
 	}
 }
@@ -89,7 +88,7 @@ func (h *Rooms) tellAll(id string, w word) {
 	text, err := json.Marshal(w)
 	if err == nil {
 		h.hear(id, "", text)
-		err = h.journal.Tell(id, text)
+		h.journal.Tell(id, text)
 	}
 	h.warn("rooms: failed to notify other instances", err)
 }

@@ -24,6 +24,8 @@ func (h *Rooms) own(ctx context.Context, from string, pass wire.Pass) (r *room, 
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	switch p = r.participant(pass.Who); {
+	case p == 0 && r.cut.Load():
+		return nil, 0, errDamaged
 	case p == 0:
 		return nil, 0, errCutOff
 	case r.sentOut(p):
@@ -162,7 +164,7 @@ func (r *room) describe(ctx context.Context, k *wire.Kept, p int) error {
 	if err != nil {
 		return err
 	}
-	used, until, err := r.times(r.id, rec)
+	used, until, err := r.times(ctx, r.id, rec)
 	if err != nil {
 		return err
 	}

@@ -36,18 +36,12 @@ func (r record) name() string { return cmp.Or(r.Code, r.Last) }
 
 // record returns errGone or errExpired for a room that is deleted or hidden.
 func (h *Rooms) record(ctx context.Context, room string) (record, error) {
-	return h.recordBy(ctx, room, h.journal.Kept)
-}
-
-func (h *Rooms) recordBy(ctx context.Context, room string, read func(context.Context, string, string) ([]byte, error)) (rec record, err error) {
-	text, err := read(ctx, room, recordName)
+	rec, err := h.storedRecord(ctx, room)
 	switch {
-	case err == nil:
-		err = json.Unmarshal(text, &rec)
+	case errors.Is(err, journal.ErrLost):
+		err = errDamaged
 	case errors.Is(err, journal.ErrNothing): // it is older than anything that is kept
 		err = errGone
-	}
-	switch {
 	case rec.Gone:
 		err = errGone
 	case rec.Hidden():
@@ -56,41 +50,27 @@ func (h *Rooms) recordBy(ctx context.Context, room string, read func(context.Con
 	return rec, err
 }
 
-// storedRecord returns any room's record. Its revision is 0 if there is none.
-func (h *Rooms) storedRecord(ctx context.Context, room string) (rec record, revision uint64, err error) {
-	text, revision, err := h.journal.Revision(ctx, room, recordName)
-	if errors.Is(err, journal.ErrNothing) {
-		return rec, revision, nil
-	}
+// storedRecord returns any room's record, or journal.ErrNothing.
+func (h *Rooms) storedRecord(ctx context.Context, room string) (rec record, _ error) {
+	text, err := h.journal.Rooms().Get(ctx, room, recordName)
 	if err == nil {
 		err = json.Unmarshal(text, &rec)
 	}
-	return rec, revision, err
+	return rec, err
 }
 
-// updateRecord edits the record of a room that is not deleted.
-func (h *Rooms) updateRecord(ctx context.Context, room string, edit func(*record)) error {
-	for {
-		rec, revision, err := h.storedRecord(ctx, room)
-		if err != nil {
-			return err
-		}
-		if rec.Gone || revision == 0 {
+// updateRecord edits the record of a room that is not deleted, in a transaction that the edit's context belongs to.
+func (h *Rooms) updateRecord(ctx context.Context, room string, edit func(context.Context, *record) error) error {
+	return h.journal.Rooms().Update(ctx, room, func(ctx context.Context) error {
+		rec, err := h.storedRecord(ctx, room)
+		if rec.Gone || errors.Is(err, journal.ErrNothing) {
 			return errGone
 		}
-		edit(&rec)
-		if err := h.replaceRecord(ctx, room, rec, revision); !errors.Is(err, journal.ErrChanged) {
+		if err := cmp.Or(err, edit(ctx, &rec)); err != nil {
 			return err
 		}
-	}
-}
-
-func (h *Rooms) replaceRecord(ctx context.Context, room string, rec record, revision uint64) error {
-	text, err := json.Marshal(rec)
-	if err != nil {
-		return err
-	}
-	return h.journal.Replace(ctx, room, recordName, text, revision)
+		return h.keepRecord(ctx, room, rec)
+	})
 }
 
 func (h *Rooms) keepRecord(ctx context.Context, room string, rec record) error {
@@ -98,35 +78,30 @@ func (h *Rooms) keepRecord(ctx context.Context, room string, rec record) error {
 	if err != nil {
 		return err
 	}
-	return h.journal.Keep(ctx, room, recordName, text)
+	return h.journal.Rooms().Put(ctx, room, recordName, text)
 }
 
 // recode makes a room's code lead nowhere, and gives it a new one if people are to join.
 func (h *Rooms) recode(ctx context.Context, room string, open bool) (d codeChange, err error) {
-	h.recoding.Lock()
-	defer h.recoding.Unlock()
-	rec, err := h.record(ctx, room)
-	if err != nil {
-		return d, err
-	}
-	if d.Was = rec.Code; d.Was != "" {
-		if err := h.journal.DropCode(ctx, rec.Code); err != nil {
-			return d, err
+	err = h.updateRecord(ctx, room, func(ctx context.Context, rec *record) error {
+		if rec.Hidden() {
+			return errExpired
 		}
-	}
-	if rec.Last, rec.Code = rec.name(), ""; open {
-		if rec.Code, err = h.journal.NewCode(ctx, room); err != nil {
-			return d, err
+		d = codeChange{Was: rec.Code}
+		err := h.journal.DropCode(ctx, rec.Code)
+		if err == nil && open {
+			d.Is, err = h.journal.NewCode(ctx, room)
 		}
-	}
-	d.Is = rec.Code
-	return d, h.updateRecord(ctx, room, func(stored *record) { stored.Code, stored.Last = rec.Code, rec.Last })
+		rec.Last, rec.Code = rec.name(), d.Is
+		return err
+	})
+	return d, err
 }
 
 // newPass makes a secret for somebody, of which the hash alone is kept. One that he had is good for nothing any more.
 func (h *Rooms) newPass(ctx context.Context, room string, rec record, who string) (wire.Pass, error) {
 	secret := rand.Text() // 130 bits
-	if err := h.journal.Keep(ctx, room, passName(who), hashed(secret)); err != nil {
+	if err := h.journal.Rooms().Put(ctx, room, passName(who), hashed(secret)); err != nil {
 		return wire.Pass{}, err
 	}
 	return wire.Pass{Room: room, Code: rec.name(), Who: who, Secret: secret, Class: rec.Class}, nil
@@ -160,14 +135,12 @@ func (h *Rooms) passes(ctx context.Context, room, who, secret string) error {
 
 // passesStored returns nil for a secret that newPass has given out.
 func (h *Rooms) passesStored(ctx context.Context, room, who, secret string) error {
-	for _, read := range []func(context.Context, string, string) ([]byte, error){h.journal.Kept, h.journal.Latest} { // he may have a new one
-		kept, err := read(ctx, room, passName(who))
-		if err == nil && subtle.ConstantTimeCompare(kept, hashed(secret)) == 1 {
-			return nil
-		}
-		if err != nil && !errors.Is(err, journal.ErrNothing) {
-			return err
-		}
+	kept, err := h.journal.Rooms().Get(ctx, room, passName(who))
+	if err == nil && subtle.ConstantTimeCompare(kept, hashed(secret)) == 1 {
+		return nil
+	}
+	if err != nil && !errors.Is(err, journal.ErrNothing) {
+		return err
 	}
 	if rec, _ := h.record(ctx, room); rec.Gone {
 		return errGone

@@ -31,7 +31,7 @@ func (s *socket) plan(p wire.Plan) {
 func (s *socket) readPlan() {
 	ctx, cancel := s.patient()
 	defer cancel()
-	text, err := s.hub.journal.Latest(ctx, s.room.id, planName)
+	text, err := s.hub.journal.Rooms().Get(ctx, s.room.id, planName)
 	if err != nil && !errors.Is(err, journal.ErrNothing) {
 		s.refuse(wire.No{Plan: true, Code: wire.Down, Say: "The server could not load the class plan. Try again in a moment."})
 		return
@@ -42,7 +42,7 @@ func (s *socket) readPlan() {
 func (s *socket) storePlan(text string) {
 	ctx, cancel := s.patient()
 	defer cancel()
-	if err := s.hub.journal.Keep(ctx, s.room.id, planName, []byte(text)); err != nil {
+	if err := s.hub.journal.Rooms().Put(ctx, s.room.id, planName, []byte(text)); err != nil {
 		v := s.room.unsaved(err)
 		s.refuse(wire.No{Plan: true, Code: string(v.Reason), Say: v.Say})
 		return

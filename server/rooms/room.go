@@ -54,6 +54,8 @@ type room struct {
 	// overtaken stops a round of log entries. Invariant: while it is set, the next round is one of log entries, and may begin at once.
 	overtaken atomic.Bool
 
+	cut atomic.Bool // the log ends at a lost entry, and takes no more
+
 	// As of when somebody last asked for the room.
 	damaged  atomic.Bool  // the store has lost votes or documents
 	extended atomic.Int64 // record.Until
@@ -83,6 +85,10 @@ func newRoom(h *Rooms, id string) *room {
 func (r *room) follow() {
 	for r.ctx.Err() == nil {
 		for b, err := range r.journal.Follow(r.ctx, r.id, r.length()+1) {
+			if errors.Is(err, journal.ErrIncomplete) {
+				r.endAtDamage()
+				return
+			}
 			if err != nil {
 				r.broken(err)
 				break
@@ -104,12 +110,19 @@ func (r *room) broken(err error) {
 	case r.ctx.Err() != nil, errors.Is(err, journal.ErrSlow): // begun again after the last entry
 	case errors.Is(err, journal.ErrPurged):
 		r.gone(errGone)
-	case errors.Is(err, journal.ErrIncomplete): // the store is being repaired, and then says whether the log is lost
+	case errors.Is(err, journal.ErrDamaged) && !r.isReady(): // a repair may still save the rest
 		r.gone(errCutOff)
 	default:
 		r.Log.Error("rooms: failed to read a room log", slog.String("room", r.id), slog.Any("error", err))
 		r.pause(time.Second)
 	}
+}
+
+// endAtDamage leaves the room open for reading, up to its first lost entry. Later entries refer to earlier ones by position, so they would
+// be attributed to the wrong people.
+func (r *room) endAtDamage() {
+	r.cut.Store(true)
+	r.take(journal.Batch{})
 }
 
 // gone ends the use of a room that is deleted or hidden.

@@ -59,7 +59,6 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/server/internal/coursework/assignments"
-	"quorumlab/server/internal/coursework/classes"
 	"quorumlab/server/internal/storage/retention"
 	"quorumlab/server/rooms/journal"
 	"quorumlab/server/rooms/wire"
@@ -111,14 +110,11 @@ type Rooms struct {
 	working sync.WaitGroup
 	tried   chan struct{} // closed once it is known whether the log store opens
 
-	recoding sync.Mutex // one code after the other
 	opening  sync.Mutex // one attempt to open the log store at a time
 	sweeping sync.Mutex // guards uptime
 	uptime   retention.Meter
 
-	assignmentLocks assignments.Locks
-	classLocks      classes.Locks
-	arrivals        assignments.Arrivals
+	arrivals assignments.Arrivals
 
 	mu      sync.Mutex
 	journal *journal.Journal // nil until it is open
@@ -189,9 +185,8 @@ func (h *Rooms) openJournal(acceptLoss bool) error {
 	config.AcceptLoss = acceptLoss
 	j, err := journal.Open(h.ctx, config)
 	if err == nil {
-		if err = j.Hear(h.hear); err != nil {
-			j.Close() // its directory is ours to open again
-		} else if _, err := h.keepEngines(j, time.Now()); err != nil && h.ctx.Err() == nil { // before a room needs them
+		j.Hear(h.hear)
+		if _, err := h.keepEngines(j, time.Now()); err != nil && h.ctx.Err() == nil { // before a room needs them
 			h.Log.Warn("rooms: failed to store the engine build", slog.Any("error", err))
 		}
 	}
@@ -220,6 +215,11 @@ func (h *Rooms) Ready() error {
 		return err
 	}
 	return h.journal.Health()
+}
+
+// canRead reports whether a store of that health serves reads.
+func canRead(health error) bool {
+	return health == nil || errors.Is(health, journal.ErrStoreFull) || errors.Is(health, journal.ErrDamaged)
 }
 
 // open returns nil from when the log store is open until the server leaves: rooms can be read then, whether anything new can be saved or
@@ -263,9 +263,9 @@ func (h *Rooms) room(ctx context.Context, id string) (*room, error) {
 	if err != nil {
 		return nil, err
 	}
-	lostLog, lostOther := h.journal.Lost(id)
-	if lostLog { // later entries refer to earlier ones by position, so they would be attributed to the wrong people
-		return nil, errDamaged
+	_, lostOther, err := h.journal.Lost(ctx, id)
+	if err != nil {
+		return nil, err
 	}
 	h.mu.Lock()
 	if h.why != nil {
@@ -290,6 +290,9 @@ func (h *Rooms) room(ctx context.Context, id string) (*room, error) {
 	h.mu.Unlock()
 	select {
 	case <-r.ready:
+		if r.cut.Load() && r.length() == 0 {
+			return nil, errDamaged
+		}
 		return r, nil
 	case <-ctx.Done():
 		return nil, context.Cause(ctx)

@@ -64,14 +64,14 @@ func (h *Rooms) newTransferCode(ctx context.Context, room, who string) (code str
 	if code, err = h.journal.OnceCode(ctx, room+" "+who); err != nil {
 		return "", err
 	}
-	return code, h.journal.Keep(ctx, room, transferDoc(who), []byte(code))
+	return code, h.journal.Rooms().Put(ctx, room, transferDoc(who), []byte(code))
 }
 
 // checkTransferCode splits place into a room ID and a participant ID. It returns journal.ErrNoRoom unless code is that
 // participant's most recent transfer code and is unused.
 func (h *Rooms) checkTransferCode(ctx context.Context, code, place string) (room, who string, err error) {
 	room, who, _ = strings.Cut(place, " ")
-	last, err := h.journal.Latest(ctx, room, transferDoc(who))
+	last, err := h.journal.Rooms().Get(ctx, room, transferDoc(who))
 	switch {
 	case errors.Is(err, journal.ErrNothing): // issued by an older server version
 		return room, who, nil
@@ -131,7 +131,7 @@ func (h *Rooms) redeemTransfer(ctx context.Context, from string, j wire.Joining)
 		if err != nil {
 			return err
 		}
-		if err := h.journal.Keep(ctx, room, transferDoc(who), nil); err != nil { // first, so that two codes are never valid at once
+		if err := h.journal.Rooms().Put(ctx, room, transferDoc(who), nil); err != nil { // first, so that two codes are never valid at once
 			return err
 		}
 		pass, err = h.newPass(ctx, room, rec, who)

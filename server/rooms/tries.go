@@ -81,12 +81,12 @@ func (r *room) mayTry(p int, t wire.Try) roomlog.Void {
 // keepTry stores an attempt's text, and then its summary.
 func (r *room) keepTry(ctx context.Context, s *socket, t wire.Try, a wire.Attempt) error {
 	var was summary
-	text, err := r.journal.Latest(ctx, r.id, attemptName(t.C, s.p))
+	text, err := r.journal.Rooms().Get(ctx, r.id, attemptName(t.C, s.p))
 	if err == nil {
 		err = json.Unmarshal(text, &was)
 	}
 	if err == nil {
-		text, err = r.journal.Latest(ctx, r.id, tryName(t.C, s.p))
+		text, err = r.journal.Rooms().Get(ctx, r.id, tryName(t.C, s.p))
 	}
 	if err != nil && !errors.Is(err, journal.ErrNothing) {
 		return err
@@ -94,10 +94,10 @@ func (r *room) keepTry(ctx context.Context, s *socket, t wire.Try, a wire.Attemp
 	if text, err = json.Marshal(was.next(a, string(text), t.Text)); err != nil {
 		return err
 	}
-	if err := r.journal.Keep(ctx, r.id, tryName(t.C, s.p), []byte(t.Text)); err != nil {
-		return err
-	}
-	return r.journal.Keep(ctx, r.id, attemptName(t.C, s.p), text)
+	documents := r.journal.Rooms()
+	return documents.Update(ctx, r.id, func(ctx context.Context) error {
+		return errors.Join(documents.Put(ctx, r.id, tryName(t.C, s.p), []byte(t.Text)), documents.Put(ctx, r.id, attemptName(t.C, s.p), text))
+	})
 }
 
 // A summary is the document that describes an attempt. Earlier releases stored only the Attempt.
@@ -189,7 +189,7 @@ var errNoAttempt = errors.New("attempt not found")
 
 // readAttempt returns participant p's attempt at challenge c, or errNoAttempt.
 func (r *room) readAttempt(ctx context.Context, c, p int) (wire.Tried, error) {
-	text, err := r.journal.Latest(ctx, r.id, tryName(max(c, 0), max(p, 0)))
+	text, err := r.journal.Rooms().Get(ctx, r.id, tryName(max(c, 0), max(p, 0)))
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if errors.Is(err, journal.ErrNothing) || r.deleted(p) {
@@ -239,12 +239,11 @@ type storedAttempt struct {
 
 // storedAttempts reads the summary of every attempt. After an error, it returns those read so far.
 func (r *room) storedAttempts(ctx context.Context) (all []storedAttempt, _ error) {
-	for d, err := range r.journal.AllKept(ctx, r.id, "attempt.*.*") {
+	documents, err := r.journal.Rooms().All(ctx, r.id, "attempt.*.*")
+	for _, d := range documents {
 		var c int
 		var s summary
-		if err == nil {
-			_, err = fmt.Sscanf(strings.TrimPrefix(d.Name, "attempt."), "%d", &c)
-		}
+		_, err := fmt.Sscanf(strings.TrimPrefix(d.Name, "attempt."), "%d", &c)
 		if err == nil {
 			err = json.Unmarshal(d.Text, &s)
 		}
@@ -253,5 +252,5 @@ func (r *room) storedAttempts(ctx context.Context) (all []storedAttempt, _ error
 		}
 		all = append(all, storedAttempt{wire.AttemptResult{C: c, Attempt: s.Attempt, Tries: max(s.Tries, 1), Digest: s.Digest}, s.Bytes})
 	}
-	return all, nil
+	return all, err
 }

@@ -6,7 +6,6 @@ import (
 	"log/slog"
 	"time"
 
-	"quorumlab/server/internal/coursework/assignments"
 	"quorumlab/server/internal/storage/admin"
 	"quorumlab/server/internal/storage/retention"
 	"quorumlab/server/rooms/journal"
@@ -21,19 +20,18 @@ const (
 
 // upkeep sweeps and checks the store for as long as the server runs.
 func (h *Rooms) upkeep() {
-	scrubbed := time.Now() // opening the store has checked its files
-	audited := -1          // the number of repairs before the last audit, or -1 if one is due
+	scrubbed := time.Now()
+	audited := -1 // the number of repairs before the last audit, or -1 if one is due
 	for h.ctx.Err() == nil {
-		if time.Since(scrubbed) > scrubTime {
+		if time.Since(scrubbed) > scrubTime || errors.Is(h.journal.Health(), journal.ErrDamaged) {
 			scrubbed, audited = time.Now(), -1
-			h.warn("rooms: failed to check the store's files", h.scrub())
+			h.warn("rooms: failed to check the store's files", h.journal.Repair(h.ctx, false))
 		}
 		repairs := h.journal.Repairs()
 		h.warn("rooms: failed to remove expired data", h.sweepAll())
 		if audited != repairs {
 			audited = repairs
-			h.warn("rooms: failed to finish deletions", h.finishDeletions())
-			_, err := h.audit(h.ctx, assignments.Store.Inspect)
+			_, err := h.audit(h.ctx)
 			h.warn("rooms: failed to check stored work", err)
 		}
 		h.awaitSweep(repairs)
@@ -70,7 +68,7 @@ func (h *Rooms) sweepAll() error {
 	return errors.Join(h.sweepClasses(now, up), h.sweepAssignments(now, up), h.sweep(now, up), h.journal.DropOnceCodes(h.ctx, time.Hour))
 }
 
-// sweepAssignments migrates, hides, restores and purges assignments.
+// sweepAssignments hides, restores and purges assignments.
 func (h *Rooms) sweepAssignments(now time.Time, up retention.Uptime) error {
 	store := h.assignmentStore(nil)
 	store.Now = func() time.Time { return now }
@@ -87,7 +85,6 @@ func (h *Rooms) sweepClasses(now time.Time, up retention.Uptime) error {
 type coursework interface {
 	IDs(ctx context.Context) ([]string, error)
 	Sweep(ctx context.Context, id string, up retention.Uptime) (retention.Step, error)
-	FinishDeletions(ctx context.Context, id string) error
 	Extend(ctx context.Context, id string, deletes int64) error
 	ReplaceTeacherKey(ctx context.Context, id string) (string, error)
 	Discard(ctx context.Context, id string) error
@@ -119,27 +116,4 @@ func (h *Rooms) noteStep(step retention.Step, kind, id string) {
 		return
 	}
 	h.Log.Info("rooms: "+string(step)+" an expired "+kind, slog.String(kind, id))
-}
-
-func (h *Rooms) finishDeletions() (failed error) {
-	for _, store := range h.courseworkStores() {
-		ids, err := store.IDs(h.ctx)
-		failed = errors.Join(failed, err)
-		for _, id := range ids {
-			failed = errors.Join(failed, store.FinishDeletions(h.ctx, id))
-		}
-	}
-	return failed
-}
-
-// scrub repairs the embedded store if its files have been damaged while it was running.
-func (h *Rooms) scrub() error {
-	faults, err := h.journal.Verify()
-	if errors.Is(err, journal.ErrExternal) {
-		return nil
-	}
-	if len(faults) == 0 {
-		return err
-	}
-	return h.journal.Repair(h.ctx, false)
 }

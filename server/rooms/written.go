@@ -78,7 +78,7 @@ func (r *room) readAnonymousAnswers(ctx context.Context, q int, question roomlog
 	if err != nil {
 		return nil, false, err
 	}
-	text, err := r.journal.Latest(ctx, r.id, writtenName(q))
+	text, err := r.journal.Rooms().Get(ctx, r.id, writtenName(q))
 	if errors.Is(err, journal.ErrNothing) {
 		return writtenAnswers(question, votes), false, nil
 	}
@@ -98,5 +98,5 @@ func (r *room) detachAnswers(ctx context.Context, q int, question roomlog.Questi
 	if err != nil {
 		return err
 	}
-	return r.journal.Keep(ctx, r.id, writtenName(q), text)
+	return r.journal.Rooms().Put(ctx, r.id, writtenName(q), text)
 }

@@ -83,10 +83,13 @@ func printChange(w io.Writer, verb string, i admin.Item, site string) {
 
 // printVerdict returns an error if anything is damaged.
 func printVerdict(w io.Writer, v admin.Verdict) error {
-	for _, fault := range v.Faults {
-		fmt.Fprintln(w, fault)
+	for _, fault := range slices.Concat(v.Faults, v.Lost) {
+		fmt.Fprintln(w, engine.Plain(fault))
 	}
-	kinds, lost := map[string]int{}, false
+	if len(v.Faults) > 0 {
+		return errors.New("the store is damaged; check the disk, and run `quorumlab admin repair`")
+	}
+	kinds, lost := map[string]int{}, len(v.Lost) > 0
 	for _, i := range v.Items {
 		kinds[i.Kind]++
 		if len(i.Damage) > 0 {
@@ -100,14 +103,12 @@ func printVerdict(w io.Writer, v admin.Verdict) error {
 	fmt.Fprintf(w, "Checked %s, %s and %s.\n", say.Count(kinds[admin.Class], "class", "classes"),
 		say.Count(kinds[admin.Assignment], "assignment", "assignments"), say.Count(kinds[admin.Room], "room", "rooms"))
 	if v.External {
-		fmt.Fprintln(w, "The files of the external NATS servers, and the rooms' logs in them, were not checked.")
+		fmt.Fprintln(w, "Every row was checked, but not PostgreSQL's own files. Use pg_amcheck for those.")
 	}
-	switch {
-	case len(v.Faults) > 0:
-		return errors.New("the store is damaged; check the disk, and run `quorumlab admin repair`")
-	case lost:
+	if lost {
 		return errors.New("the data above is lost, and everything else is intact. The teachers see this too. " +
-			"Students can restore a submission by handing it in again; anything else needs a backup")
+			"Students can restore a submission by handing it in again, and teachers a grade by releasing it again; anything else needs a backup. " +
+			"`quorumlab admin repair --accept-loss` dismisses what belongs to no class or room")
 	}
 	fmt.Fprintln(w, "No damage found.")
 	return nil

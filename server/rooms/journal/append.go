@@ -179,8 +179,7 @@ func (j *Journal) next(r *room) *message {
 		j.leave(r)
 		return nil
 	}
-	j.published++
-	m := &message{subject: logSubject(r.name), id: fmt.Sprintf("%s.%d", j.nonce, j.published), sent: time.Now().UnixMicro()}
+	m := &message{room: r.name, sent: time.Now().UnixMicro()}
 	entries := 0
 	for _, w := range r.queue {
 		if entries+w.entries > messageEntries || len(m.body)+len(w.text) > messageBytes {

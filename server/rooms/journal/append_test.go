@@ -5,11 +5,12 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
+
+	"quorumlab/server/internal/storage/pgtest"
 )
 
 func TestEntriesThatArriveWhileOneIsSavedShareAMessage(t *testing.T) {
@@ -91,63 +92,54 @@ func TestClosingAnswersEntriesThatWaitForTheirDeadline(t *testing.T) {
 
 func TestEntriesOfOneAppendStayTogetherUnderTheSequenceItReturned(t *testing.T) {
 	t.Parallel()
-	j := open(t, Config{})
-	var authors sync.WaitGroup
-	var seqs [50]uint64
-	for i := range seqs {
-		authors.Go(func() { seqs[i] = mustAppend(t, j, "a", entry("%d", i), entry("%d again", i)) })
-	}
-	authors.Wait()
-	all := follow(t, j, "a", 2*len(seqs))
-	for n := 0; n < len(all); n += 2 {
-		var i int
-		fmt.Sscanf(string(all[n].Body), `{"say":"%d"}`, &i)
-		if string(all[n+1].Body) != string(entry("%d again", i)) || all[n].Seq != seqs[i] || all[n+1].Seq != seqs[i] {
-			t.Errorf("append returned %d; the log has %v, %v", seqs[i], all[n], all[n+1])
+	onBoth(t, func(t *testing.T, j *Journal) {
+		var authors sync.WaitGroup
+		var seqs [50]uint64
+		for i := range seqs {
+			authors.Go(func() { seqs[i] = mustAppend(t, j, "a", entry("%d", i), entry("%d again", i)) })
 		}
-	}
+		authors.Wait()
+		all := follow(t, j, "a", 2*len(seqs))
+		for n := 0; n < len(all); n += 2 {
+			var i int
+			fmt.Sscanf(string(all[n].Body), `{"say":"%d"}`, &i)
+			if string(all[n+1].Body) != string(entry("%d again", i)) || all[n].Seq != seqs[i] || all[n+1].Seq != seqs[i] {
+				t.Errorf("append returned %d; the log has %v, %v", seqs[i], all[n], all[n+1])
+			}
+		}
+	})
+}
+
+// nearlyFill leaves one place in a room's log.
+func nearlyFill(t *testing.T, j *Journal, room string) {
+	t.Helper()
+	must(t, j.transact(t.Context(), writing, func(tx *transaction) error {
+		return tx.put(Record{Bucket: LogBucket, Owner: room, Name: MessageName(MessagesMax - 1), Body: []byte(`[{}]`)})
+	}))
 }
 
 func TestAFullLogRefusesEntriesAndKeepsTheOldest(t *testing.T) {
 	t.Parallel()
 	j := open(t, Config{})
-	s, err := j.stream.Stream(t.Context(), streamName)
-	if err != nil {
-		t.Fatal(err)
-	}
-	small := s.CachedInfo().Config
-	small.MaxMsgsPerSubject = 3
-	if _, err := j.stream.UpdateStream(t.Context(), small); err != nil {
-		t.Fatal(err)
-	}
-	for i := range 3 {
-		mustAppend(t, j, "a", entry("%d", i))
-	}
+	mustAppend(t, j, "a", entry("0"))
+	nearlyFill(t, j, "a")
+	mustAppend(t, j, "a", entry("last"))
 	if _, err := j.Append(t.Context(), "a", entry("3")); err != ErrFull {
 		t.Errorf("a full log answered %v", err)
 	}
 	mustAppend(t, j, "b", entry("another room has room"))
-	if first := follow(t, j, "a", 3)[0]; string(first.Body) != string(entry("0")) {
+	if first := follow(t, j, "a", 1)[0]; string(first.Body) != string(entry("0")) {
 		t.Errorf("the first entry is now %s", first.Body)
 	}
 }
 
 func TestOfTwoWhoWantTheLastPlaceInALogOneGetsIt(t *testing.T) {
 	t.Parallel()
-	url := serve(t, outer(t)).ClientURL()
+	url := pgtest.URL(t)
 	journals := [2]*Journal{open(t, Config{URL: url}), open(t, Config{URL: url})}
-	s, err := journals[0].stream.Stream(t.Context(), streamName)
-	if err != nil {
-		t.Fatal(err)
-	}
-	small := s.CachedInfo().Config
-	small.MaxMsgsPerSubject = 2
-	if _, err := journals[0].stream.UpdateStream(t.Context(), small); err != nil {
-		t.Fatal(err)
-	}
 	for i := range 20 {
 		name := fmt.Sprint("room", i)
-		mustAppend(t, journals[0], name, entry("first"))
+		nearlyFill(t, journals[0], name)
 		answers := make(chan error, len(journals))
 		for _, j := range journals {
 			go func() { _, err := j.Append(t.Context(), name, entry("last")); answers <- err }()
@@ -158,36 +150,11 @@ func TestOfTwoWhoWantTheLastPlaceInALogOneGetsIt(t *testing.T) {
 	}
 }
 
-func TestAFullStoreRefusesEntriesOfAllRooms(t *testing.T) {
-	t.Parallel()
-	small := outer(t)
-	small.JetStreamMaxStore = 64 << 10
-	for limit, j := range map[string]*Journal{
-		"the logs'":    open(t, Config{MaxBytes: 64 << 10}),
-		"the server's": open(t, Config{URL: serve(t, small).ClientURL()}),
-	} {
-		var err error
-		for i := 0; i < 10 && err == nil; i++ {
-			_, err = j.Append(t.Context(), fmt.Sprint("room", i), entry("%s", strings.Repeat("x", 10<<10)))
-		}
-		if err != ErrStoreFull {
-			t.Errorf("beyond %s limit the answer is %v", limit, err)
-		}
-	}
-}
-
 func TestWithoutAnswerEntriesWaitUpToALimitAndAreSavedOnceLater(t *testing.T) {
 	t.Parallel()
 	j := open(t, Config{})
 	mustAppend(t, j, "earlier", entry("first"))
-	s, err := j.stream.Stream(t.Context(), streamName)
-	if err != nil {
-		t.Fatal(err)
-	}
-	config := s.CachedInfo().Config
-	if err := j.stream.DeleteStream(t.Context(), streamName); err != nil { // as good as no leader: nobody answers
-		t.Fatal(err)
-	}
+	resume := stall(j)
 
 	ctx, giveUp := context.WithCancel(t.Context())
 	var authors sync.WaitGroup
@@ -213,13 +180,18 @@ func TestWithoutAnswerEntriesWaitUpToALimitAndAreSavedOnceLater(t *testing.T) {
 	}
 	giveUp()
 	authors.Wait()
-	if _, err := j.stream.CreateStream(t.Context(), config); err != nil {
-		t.Fatal(err)
-	}
+	resume()
 	n := int(unknown.Load()) * messageEntries
 	follow(t, j, "a", n)
 	mustAppend(t, j, "a", entry("last"))
 	if all := follow(t, j, "a", n+1); len(all) != n+1 || string(all[n].Body) != string(entry("last")) {
 		t.Errorf("%d entries were waiting; with the last the log has %d", n, len(all))
 	}
+}
+
+// stall keeps SQLite's writer busy, as a disk that doesn't respond would.
+func stall(j *Journal) (resume func()) {
+	resumed := make(chan struct{})
+	j.db.(*sqlite).jobs <- func() { <-resumed }
+	return func() { close(resumed) }
 }

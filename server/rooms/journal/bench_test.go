@@ -12,5 +12,5 @@ func BenchmarkAppendOfManyAuthors(b *testing.B) {
 			mustAppend(b, j, "a", e)
 		}
 	})
-	b.ReportMetric(float64(b.N)/float64(j.published), "entries/message")
+	b.ReportMetric(float64(b.N)/float64(j.db.(*sqlite).commits), "entries/message")
 }

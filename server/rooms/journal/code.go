@@ -4,11 +4,8 @@ import (
 	"context"
 	"crypto/rand"
 	"errors"
-	"fmt"
 	"strings"
 	"time"
-
-	"github.com/nats-io/nats.go/jetstream"
 )
 
 // A code is what people type to join a room. It has no 0, 1, I, L, O and U, which are misread, and there are 30⁷, too many
@@ -21,6 +18,12 @@ const (
 // ErrNoRoom is returned for a code that leads nowhere.
 var ErrNoRoom = errors.New("journal: no room has this code")
 
+// The names of a code's records.
+const (
+	joinName = "code"
+	onceName = "once"
+)
+
 // NewCode returns a code that leads to the room and to no other, until it is dropped.
 func (j *Journal) NewCode(ctx context.Context, room string) (string, error) {
 	if err := checkRoom(room); err != nil {
@@ -28,120 +31,107 @@ func (j *Journal) NewCode(ctx context.Context, room string) (string, error) {
 	}
 	for {
 		code := randomCode()
-		free, err := j.claim(ctx, code, room)
-		if err != nil {
-			return "", fmt.Errorf("journal: creating a join code for room %s: %w", room, err)
-		}
-		if free {
-			return code, nil
+		if free, err := j.claim(ctx, code, room); free || err != nil {
+			return code, err
 		}
 	}
 }
 
-// claim makes a code lead to the room, unless it leads somewhere already.
-func (j *Journal) claim(ctx context.Context, code, room string) (free bool, err error) {
-	// Done twice, the second finds the first, and the code is given up.
-	_, err = j.beside.write(ctx, j.beside.message(codeKey(code), []byte(room)), jetstream.WithExpectLastSequencePerSubject(0))
-	if wrongRevision(err) {
-		return false, nil
+// claim makes a code lead to the room, unless it leads elsewhere.
+func (j *Journal) claim(ctx context.Context, code, room string) (free bool, _ error) {
+	codes := j.codes()
+	err := codes.Update(ctx, code, func(ctx context.Context) error {
+		owner, err := codes.Get(ctx, code, joinName)
+		free = err == ErrNothing || string(owner) == room
+		if !free {
+			return nil // any failure of the read fails the transaction
+		}
+		return codes.Put(ctx, code, joinName, []byte(room))
+	})
+	return free, err
+}
+
+func (j *Journal) codes() *Bucket { return &Bucket{j, CodesBucket} }
+
+// lookUp returns the record of a code that is typed in any case and spacing, or ErrNoRoom.
+func (j *Journal) lookUp(ctx context.Context, typed, name string) (Record, error) {
+	code, ok := ReadCode(typed)
+	if !ok {
+		return Record{}, ErrNoRoom
 	}
-	return err == nil, err
+	r, err := read(ctx, j, func(t *transaction) (Record, error) { return t.get(CodesBucket, code, name) })
+	if errors.Is(err, ErrNothing) {
+		err = ErrNoRoom
+	}
+	return r, err
 }
 
 // RoomOf returns the room that a code leads to, typed in any case and spacing, or ErrNoRoom.
 func (j *Journal) RoomOf(ctx context.Context, typed string) (room string, err error) {
-	code, ok := ReadCode(typed)
-	if !ok {
-		return "", ErrNoRoom
-	}
-	found, err := j.get(ctx, codeKey(code))
-	if errors.Is(err, jetstream.ErrKeyNotFound) {
-		return "", ErrNoRoom
-	}
-	if err != nil {
-		return "", fmt.Errorf("journal: looking up a join code: %w", err) // which may be a secret
-	}
-	return string(found.text), nil
+	r, err := j.lookUp(ctx, typed, joinName)
+	return string(r.Body), err
 }
 
-// DropCode makes a code lead nowhere.
+// DropCode makes a code lead nowhere. It does nothing for "".
 func (j *Journal) DropCode(ctx context.Context, code string) error {
-	if err := j.beside.purge(ctx, codeKey(code), everything); err != nil {
-		return fmt.Errorf("journal: deleting a join code: %w", err)
+	if code == "" {
+		return nil
 	}
-	return nil
+	return j.codes().Forget(ctx, code, joinName)
 }
 
 // OnceCode returns a code that Redeem changes into text, once.
 func (j *Journal) OnceCode(ctx context.Context, text string) (string, error) {
 	code := randomCode()
-	if _, err := j.beside.put(ctx, onceKey(code), []byte(text)); err != nil {
-		return "", fmt.Errorf("journal: creating a one-time code: %w", err)
-	}
-	return code, nil
+	return code, j.codes().Put(ctx, code, onceName, []byte(text))
 }
 
 // Redeem returns the text for which a code of OnceCode stands, typed in any case and spacing, if that is not older than
 // age. Of all who ask with it one gets the text, the others ErrNoRoom.
 func (j *Journal) Redeem(ctx context.Context, typed string, age time.Duration) (string, error) {
-	code, ok := ReadCode(typed)
-	if !ok {
-		return "", ErrNoRoom
+	text, err := j.Promised(ctx, typed, age)
+	if err != nil {
+		return "", err
 	}
-	found, err := j.get(ctx, onceKey(code))
-	if err == nil {
-		err = j.take(ctx, onceKey(code), found.revision)
+	code, _ := ReadCode(typed)
+	marker := Record{Bucket: CodesBucket, Owner: code, Name: onceName, State: Deleted, attempt: randomNumber()}
+	err = j.transact(ctx, writing, func(t *transaction) error {
+		if _, err := t.own(CodesBucket, code); err != nil {
+			return err
+		}
+		if r, err := t.get(CodesBucket, code, onceName); err != nil && r.attempt != marker.attempt {
+			return ErrNoRoom
+		}
+		return t.put(marker)
+	})
+	if err != nil {
+		return "", err
 	}
-	switch {
-	case errors.Is(err, jetstream.ErrKeyNotFound):
-		return "", ErrNoRoom
-	case err != nil:
-		return "", fmt.Errorf("journal: redeeming a code: %w", err)
-	case time.Since(found.at) > age:
-		return "", ErrNoRoom
-	}
-	return string(found.text), nil
+	return text, nil
 }
-
-// take removes what has a revision under a key, or returns ErrKeyNotFound when somebody else has done so. What it leaves there is signed,
-// so that it knows its own when it has to ask twice.
-func (j *Journal) take(ctx context.Context, key string, revision uint64) error {
-	m := j.beside.message(key, nil)
-	m.Header.Set(operationHeader, "PURGE")
-	m.Header.Set(jetstream.MsgRollup, jetstream.MsgRollupSubject)
-	m.Header.Set(signature, rand.Text())
-	_, err := j.beside.write(ctx, m, jetstream.WithExpectLastSequencePerSubject(revision))
-	if !wrongRevision(err) {
-		return err
-	}
-	values, err := j.beside.current(ctx, key)
-	if err == nil && values[key].header.Get(signature) != m.Header.Get(signature) {
-		err = jetstream.ErrKeyNotFound
-	}
-	return err
-}
-
-const signature = "Quorumlab-Taken"
 
 // Promised returns what Redeem would, and leaves it there.
 func (j *Journal) Promised(ctx context.Context, typed string, age time.Duration) (string, error) {
-	code, ok := ReadCode(typed)
-	if !ok {
+	r, err := j.lookUp(ctx, typed, onceName)
+	if err == nil && time.Since(time.UnixMicro(r.Stamp)) > age {
 		return "", ErrNoRoom
 	}
-	found, err := j.get(ctx, onceKey(code))
-	switch {
-	case errors.Is(err, jetstream.ErrKeyNotFound), err == nil && time.Since(found.at) > age:
-		return "", ErrNoRoom
-	case err != nil:
-		return "", fmt.Errorf("journal: looking up a one-time code: %w", err)
-	}
-	return string(found.text), nil
+	return string(r.Body), err
 }
 
-func onceKey(code string) string { return "once." + code }
-
-func codeKey(code string) string { return "code." + code }
+// DropOnceCodes deletes the codes of [Journal.OnceCode] that were made or redeemed longer ago than age, or under a wrong clock.
+func (j *Journal) DropOnceCodes(ctx context.Context, age time.Duration) error {
+	all := selection{`bucket = $1 AND w1 = $2`, []any{CodesBucket, onceName}}
+	return j.transact(ctx, writing, func(t *transaction) error {
+		codes, err := t.records(all)
+		for _, r := range codes {
+			if err == nil && time.Since(time.UnixMicro(r.Stamp)).Abs() > age {
+				err = t.forget(CodesBucket, r.Owner, onceName)
+			}
+		}
+		return err
+	})
+}
 
 func randomCode() string {
 	code := make([]byte, 0, codeLength)

@@ -34,23 +34,24 @@ func TestACodeLeadsToItsRoomHoweverItIsTyped(t *testing.T) {
 
 func TestOfManyWhoClaimOneCodeOneGetsIt(t *testing.T) {
 	t.Parallel()
-	j := open(t, Config{})
-	var racers sync.WaitGroup
-	won := make(chan string, 32)
-	for i := range cap(won) {
-		racers.Go(func() {
-			room := fmt.Sprint("room", i)
-			free, err := j.claim(t.Context(), "2222222", room)
-			if err != nil {
-				t.Error(err)
-			}
-			if free {
-				won <- room
-			}
-		})
-	}
-	racers.Wait()
-	if room, err := j.RoomOf(t.Context(), "2222222"); len(won) != 1 || room != <-won || err != nil {
-		t.Errorf("it leads to %q, %v, and %d more believe that it is theirs", room, err, len(won))
-	}
+	onBoth(t, func(t *testing.T, j *Journal) {
+		var racers sync.WaitGroup
+		won := make(chan string, 32)
+		for i := range cap(won) {
+			racers.Go(func() {
+				room := fmt.Sprint("room", i)
+				free, err := j.claim(t.Context(), "2222222", room)
+				if err != nil {
+					t.Error(err)
+				}
+				if free {
+					won <- room
+				}
+			})
+		}
+		racers.Wait()
+		if room, err := j.RoomOf(t.Context(), "2222222"); len(won) != 1 || room != <-won || err != nil {
+			t.Errorf("it leads to %q, %v, and %d more believe that it is theirs", room, err, len(won))
+		}
+	})
 }

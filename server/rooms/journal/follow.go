@@ -1,14 +1,13 @@
 package journal
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
+	"fmt"
 	"iter"
-	"log/slog"
 	"time"
-
-	"github.com/nats-io/nats.go"
 )
 
 var (
@@ -16,7 +15,7 @@ var (
 	ErrSlow = errors.New("journal: the follower fell too far behind")
 	// ErrPurged ends the followers of a room whose log was removed.
 	ErrPurged = errors.New("journal: this room's log was removed")
-	// ErrIncomplete ends a follower, before its history does, if the embedded store has lost part of the log. Discard what it gave.
+	// ErrIncomplete ends a follower that has reached a lost message, and refuses additions to such a log. What came before is intact.
 	ErrIncomplete = errors.New("journal: part of this room's log can't be read")
 
 	errEnough = errors.New("the reader stopped early")
@@ -74,35 +73,24 @@ type follower struct {
 	yield func(Batch, error) bool
 	end   context.CancelCauseFunc
 
-	last     uint64 // sequence of the last message given
-	index    int    // of its last entry
-	messages int    // how many were given
-	reached  bool   // history is through
-	active   time.Time
+	last    uint64 // sequence of the last message given
+	index   int    // of its last entry
+	stamp   int64  // of the last message given
+	reached bool   // history is through
+	active  time.Time
 
 	// What others tell it, guarded by Journal.mu.
 	room    *room // nil until it joins
 	got     uint64
-	backlog []*nats.Msg
+	backlog []stored
 	waiting int // bytes in backlog
 	look    bool
 	wake    chan struct{} // holds one when there is something new above
 }
 
 func (f *follower) run(ctx context.Context) error {
-	if f.j.server == nil {
-		f.active = time.Now() // who is asked for history may be behind the others
-	}
-	known := f.j.logLength(f.name)
 	if err := f.catchUp(ctx); err != nil { // most of it, while nothing live piles up
 		return err
-	}
-	if lost, _ := f.j.Lost(f.name); lost {
-		return ErrIncomplete
-	}
-	if f.messages < min(known, f.j.logLength(f.name)) { // NATS skips a message whose checksum is wrong
-		f.j.suspectDamage(errUnloaded)
-		return ErrIncomplete
 	}
 	f.j.join(f)
 	defer f.j.part(f)
@@ -112,7 +100,7 @@ func (f *follower) run(ctx context.Context) error {
 	for {
 		live, err := f.next(ctx)
 		if err == nil && len(live) == 0 {
-			err = f.glance(ctx)
+			err = f.catchUp(ctx)
 		}
 		for i := 0; err == nil && i < len(live); i++ {
 			err = f.take(ctx, live[i])
@@ -123,94 +111,47 @@ func (f *follower) run(ctx context.Context) error {
 	}
 }
 
-// glance gives what is stored after the last message, if the store answers at once. Else it is looked again soon: whoever waited for
-// that would keep what is live waiting.
-func (f *follower) glance(ctx context.Context) error {
-	page, more, err := f.j.read(ctx, f.name, f.last+1, answerTime/2)
-	switch {
-	case errors.Is(err, errForeign):
-		return err
-	case err != nil:
-		f.active = time.Now()
-		return nil
-	}
-	if err = f.give(page, more); err == nil && more {
-		err = f.catchUp(ctx)
-	}
-	return err
-}
-
 // catchUp gives what is stored after the last message.
 func (f *follower) catchUp(ctx context.Context) error {
-	for more := true; more; {
-		page, rest, err := f.page(ctx)
-		if err != nil {
+	for {
+		page, more, err := f.j.page(ctx, f.name, f.last, f.stamp)
+		if ctx.Err() != nil {
+			return context.Cause(ctx)
+		}
+		if err != nil && len(page) == 0 {
 			return err
 		}
-		more = rest
-		if err := f.give(page, more || f.room == nil); err != nil {
+		if err := cmp.Or(f.give(page, more || f.room == nil), err); err != nil || !more {
 			return err
-		}
-	}
-	return nil
-}
-
-// page reads what follows the last message, and asks again until the store answers.
-func (f *follower) page(ctx context.Context) (page []stored, more bool, err error) {
-	began := time.Now()
-	for first := firstTimeMin; ; first = min(2*first, answerTime) {
-		page, more, err := f.j.read(ctx, f.name, f.last+1, first)
-		if err == nil || errors.Is(err, errForeign) {
-			return page, more, err
-		}
-		if first == 2*firstTimeMin && ctx.Err() == nil {
-			f.j.Log.Warn("journal: read failed, retrying", slog.String("room", f.name), slog.Any("error", err))
-		}
-		f.j.readElsewhere(began)
-		if err := pause(ctx, 100*time.Millisecond); err != nil {
-			return nil, false, err
 		}
 	}
 }
 
-// take gives a live message, after those before it that were lost on the way.
-func (f *follower) take(ctx context.Context, m *nats.Msg) error {
-	s, err := parse(m)
-	if err != nil {
-		return err
-	}
-	for began := time.Now(); s.prev > f.last; {
-		before := f.last
-		if err := f.catchUp(ctx); err != nil {
-			return err
-		}
-		if f.last == before { // the server that was asked does not have it yet
-			f.j.readElsewhere(began)
-			if err := pause(ctx, 20*time.Millisecond); err != nil {
-				return err
-			}
-		}
-	}
+// take gives a live message if it is known to continue the log. Otherwise the store decides.
+func (f *follower) take(ctx context.Context, s stored) error {
 	switch {
-	case s.seq <= f.last:
+	case s.seq == f.last+1 && s.previous == f.stamp:
+		return f.give([]stored{s}, false)
+	case s.seq <= f.last && s.stamp <= f.stamp:
 		return nil
-	case s.prev < f.last:
-		return ErrPurged // and begun again
 	}
-	return f.give([]stored{s}, false)
+	return f.catchUp(ctx)
 }
 
 // give hands messages to the reader, and notes that he has them once he is back.
 func (f *follower) give(page []stored, more bool) error {
 	b := Batch{More: more}
 	for _, s := range page {
-		for _, body := range s.entries {
+		var entries []json.RawMessage
+		if err := json.Unmarshal(s.body, &entries); err != nil {
+			return fmt.Errorf("journal: message %d of room %s: %w", s.seq, f.name, err)
+		}
+		for _, body := range entries {
 			if f.index++; f.index >= f.from {
 				b.Entries = append(b.Entries, Entry{f.index, s.stamp, s.seq, body})
 			}
 		}
-		f.messages++
-		f.last, f.active = s.seq, time.Now()
+		f.last, f.stamp, f.active = s.seq, s.stamp, time.Now()
 	}
 	ends := !more && !f.reached
 	if (len(b.Entries) > 0 || ends) && !f.yield(b, nil) {
@@ -222,7 +163,7 @@ func (f *follower) give(page []stored, more bool) error {
 }
 
 // next waits for live messages. It returns none when it is time to look into the store.
-func (f *follower) next(ctx context.Context) ([]*nats.Msg, error) {
+func (f *follower) next(ctx context.Context) ([]stored, error) {
 	wait := idleLook
 	if time.Since(f.active) < activeTime {
 		wait = activeLook

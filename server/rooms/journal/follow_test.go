@@ -11,70 +11,72 @@ import (
 
 func TestAllFollowersGetTheSameWhileManyAppend(t *testing.T) {
 	t.Parallel()
-	j := open(t, Config{})
-	const authors, each = 16, 50
-	var work, readers sync.WaitGroup
-	logs := make([][]Entry, 6)
-	for i := range logs {
-		readers.Go(func() {
-			for i > 0 && len(follow(t, j, "a", i*100)) == 0 { // each begins at another moment
-			}
-			logs[i] = follow(t, j, "a", authors*each)
-		})
-	}
-	for a := range authors {
-		work.Go(func() {
-			for k := range each {
-				mustAppend(t, j, "a", entry("%d.%d", a, k))
-				mustAppend(t, j, fmt.Sprint("other", a), entry("noise"))
-			}
-		})
-	}
-	work.Wait()
-	readers.Wait()
-	late := follow(t, j, "a", authors*each)
-	for _, log := range logs {
-		same(t, log, late)
-	}
-
-	next := [authors]int{}
-	for i, e := range late {
-		var a, k int
-		fmt.Sscanf(string(e.Body), `{"say":"%d.%d"}`, &a, &k)
-		if e.Index != i+1 || k != next[a] {
-			t.Fatalf("entry %d has index %d and is %s: expected number %d of its author", i+1, e.Index, e.Body, next[a])
+	onBoth(t, func(t *testing.T, j *Journal) {
+		const authors, each = 16, 50
+		var work, readers sync.WaitGroup
+		logs := make([][]Entry, 6)
+		for i := range logs {
+			readers.Go(func() {
+				for i > 0 && len(follow(t, j, "a", i*100)) == 0 { // each begins at another moment
+				}
+				logs[i] = follow(t, j, "a", authors*each)
+			})
 		}
-		next[a]++
-	}
+		for a := range authors {
+			work.Go(func() {
+				for k := range each {
+					mustAppend(t, j, "a", entry("%d.%d", a, k))
+					mustAppend(t, j, fmt.Sprint("other", a), entry("noise"))
+				}
+			})
+		}
+		work.Wait()
+		readers.Wait()
+		late := follow(t, j, "a", authors*each)
+		for _, log := range logs {
+			same(t, log, late)
+		}
+
+		next := [authors]int{}
+		for i, e := range late {
+			var a, k int
+			fmt.Sscanf(string(e.Body), `{"say":"%d.%d"}`, &a, &k)
+			if e.Index != i+1 || k != next[a] {
+				t.Fatalf("entry %d has index %d and is %s: expected number %d of its author", i+1, e.Index, e.Body, next[a])
+			}
+			next[a]++
+		}
+	})
 }
 
 func TestALateFollowerGetsAllPagesOfHistoryAndIsToldWhereItEnds(t *testing.T) {
 	t.Parallel()
-	j := open(t, Config{})
-	const n = pageMessages + 20
-	for i := range n {
-		mustAppend(t, j, "a", entry("%d", i))
-	}
-	for _, from := range []int{1, n - 5, n + 1} {
-		want, more := from, true
-		for b, err := range j.Follow(t.Context(), "a", from) {
-			if err != nil {
-				t.Fatal(err)
-			}
-			for _, e := range b.Entries {
-				if e.Index != want || string(e.Body) != string(entry("%d", want-1)) {
-					t.Fatalf("from %d: got entry %d, %s, expected %d", from, e.Index, e.Body, want)
+	onBoth(t, func(t *testing.T, j *Journal) {
+		const n = pageMessages + 20
+		for i := range n {
+			mustAppend(t, j, "a", entry("%d", i))
+		}
+		for _, from := range []int{1, n - 5, n + 1} {
+			want, more := from, true
+			for b, err := range j.Follow(t.Context(), "a", from) {
+				if err != nil {
+					t.Fatal(err)
 				}
-				want++
+				for _, e := range b.Entries {
+					if e.Index != want || string(e.Body) != string(entry("%d", want-1)) {
+						t.Fatalf("from %d: got entry %d, %s, expected %d", from, e.Index, e.Body, want)
+					}
+					want++
+				}
+				if more = b.More; !more {
+					break
+				}
 			}
-			if more = b.More; !more {
-				break
+			if more || want != n+1 {
+				t.Errorf("from %d: history ended before %d", from, want)
 			}
 		}
-		if more || want != n+1 {
-			t.Errorf("from %d: history ended before %d", from, want)
-		}
-	}
+	})
 }
 
 func TestALostLiveMessageIsFetchedBeforeTheNext(t *testing.T) {
@@ -93,7 +95,7 @@ func TestALostLiveMessageIsFetchedBeforeTheNext(t *testing.T) {
 			n++
 		}
 		if n == 1 && !b.More {
-			deaf(t, j, func() { mustAppend(t, j, "a", entry("1")); mustAppend(t, j, "a", entry("2")) })
+			deaf(j, func() { mustAppend(t, j, "a", entry("1")); mustAppend(t, j, "a", entry("2")) })
 			mustAppend(t, j, "a", entry("3"))
 		}
 		if n == 4 {
@@ -114,24 +116,22 @@ func TestALostLastMessageIsFoundInTheStore(t *testing.T) {
 			return
 		}
 		if !b.More {
-			deaf(t, j, func() { mustAppend(t, j, "a", entry("1")) })
+			deaf(j, func() { mustAppend(t, j, "a", entry("1")) })
 		}
 	}
 }
 
-// deaf loses all live messages of what do appends.
-func deaf(t *testing.T, j *Journal, do func()) {
-	t.Helper()
-	if err := j.feed.Unsubscribe(); err != nil {
-		t.Fatal(err)
-	}
-	if err := j.conn.Flush(); err != nil {
-		t.Fatal(err)
-	}
+// deaf loses all live messages of what do appends to room a.
+func deaf(j *Journal, do func()) {
+	j.mu.Lock()
+	r := j.rooms["a"]
+	followers := r.followers
+	r.followers = map[*follower]bool{}
+	j.mu.Unlock()
 	do()
-	if err := j.listen(); err != nil {
-		t.Fatal(err)
-	}
+	j.mu.Lock()
+	defer j.mu.Unlock()
+	r.followers, j.rooms["a"] = followers, r
 }
 
 func TestAFollowerThatDoesNotKeepUpIsToldSoAndHoldsUpNobody(t *testing.T) {
@@ -158,27 +158,28 @@ func TestAFollowerThatDoesNotKeepUpIsToldSoAndHoldsUpNobody(t *testing.T) {
 
 func TestPurgingARoomEndsItsFollowersAndLeavesOtherRooms(t *testing.T) {
 	t.Parallel()
-	j := open(t, Config{})
-	mustAppend(t, j, "a", entry("gone"))
-	mustAppend(t, j, "b", entry("stays"))
-	var last error
-	for b, err := range j.Follow(t.Context(), "a", 1) {
-		if last = err; err == nil && !b.More {
-			if err := j.Purge(t.Context(), "a"); err != nil {
-				t.Fatal(err)
+	onBoth(t, func(t *testing.T, j *Journal) {
+		mustAppend(t, j, "a", entry("gone"))
+		mustAppend(t, j, "b", entry("stays"))
+		var last error
+		for b, err := range j.Follow(t.Context(), "a", 1) {
+			if last = err; err == nil && !b.More {
+				if err := j.Purge(t.Context(), "a"); err != nil {
+					t.Fatal(err)
+				}
 			}
 		}
-	}
-	if last != ErrPurged {
-		t.Errorf("the follower got %v", last)
-	}
-	follow(t, j, "b", 1)
-	for b, err := range j.Follow(t.Context(), "a", 1) {
-		if err != nil || len(b.Entries) > 0 || b.More {
-			t.Errorf("the purged room has %v, %v", b, err)
+		if last != ErrPurged {
+			t.Errorf("the follower got %v", last)
 		}
-		break
-	}
+		follow(t, j, "b", 1)
+		for b, err := range j.Follow(t.Context(), "a", 1) {
+			if err != nil || len(b.Entries) > 0 || b.More {
+				t.Errorf("the purged room has %v, %v", b, err)
+			}
+			break
+		}
+	})
 }
 
 func TestNothingIsStampedBeforeAHorizonThatWasGivenOut(t *testing.T) {

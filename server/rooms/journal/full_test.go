@@ -1,19 +1,18 @@
 package journal
 
 import (
-	"context"
 	"errors"
+	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"sync"
+	"strings"
 	"syscall"
 	"testing"
-	"time"
 )
 
-// disk is a folder on a small disk of its own.
-func disk(t *testing.T, size string) string {
+// smallDisk is a folder on a small disk of its own.
+func smallDisk(t *testing.T, size string) string {
 	t.Helper()
 	dir := t.TempDir()
 	if out, err := exec.Command("mount", "-t", "tmpfs", "-o", "size="+size, "tmpfs", dir).CombinedOutput(); err != nil {
@@ -39,64 +38,54 @@ func fill(t *testing.T, path string) {
 	}
 }
 
-func TestWhenAFullDiskHasSpaceAgainAllGoesOnAndNothingAcknowledgedIsLost(t *testing.T) {
+func TestAFullDiskRefusesWritesButCanBeReadEvenAfterARestart(t *testing.T) {
 	t.Parallel()
-	dir := disk(t, "290m")
+	dir := smallDisk(t, "290m")
 	j := open(t, Config{Dir: filepath.Join(dir, "data")})
+	saved := []string{string(entry("first"))}
 	mustAppend(t, j, "a", entry("first"))
-	other := filepath.Join(dir, "other")
-	fill(t, other)
-
-	var authors sync.WaitGroup
-	var lock sync.Mutex
-	saved := map[string]bool{string(entry("first")): true}
-	stop := make(chan bool)
-	for a := range 4 {
-		authors.Go(func() {
-			for k := 0; ; k++ {
-				select {
-				case <-stop:
-					return
-				default:
-				}
-				e := entry("%d.%d %01000d", a, k, 0)
-				if _, err := j.Append(t.Context(), "a", e); err != nil {
-					t.Errorf("entry %d.%d: %v", a, k, err)
-					return
-				}
-				lock.Lock()
-				saved[string(e)] = true
-				lock.Unlock()
+	for _, other := range []string{"logs", "more-logs"} {
+		fill(t, filepath.Join(dir, other))
+		for err := error(nil); !errors.Is(err, ErrStoreFull); {
+			e := entry("%d %010000d", len(saved), 0)
+			if _, err = j.Append(t.Context(), "a", e); err == nil {
+				saved = append(saved, string(e))
+			} else if !errors.Is(err, ErrStoreFull) {
+				t.Fatal(err)
 			}
-		})
+		}
+		if err := j.Health(); err != ErrStoreFull {
+			t.Errorf("its health is %v", err)
+		}
+		follow(t, j, "a", len(saved))
+		j.Close()
+		fill(t, filepath.Join(dir, other+".1"))
+		j = open(t, j.Config)
+		follow(t, j, "a", len(saved))
 	}
-	until(t, "the disk is full to the log store", j.server.failed.Load)
-	soon, cancel := context.WithTimeout(t.Context(), time.Second)
-	defer cancel()
-	if err := j.Keep(soon, "a", "note", []byte("full")); err == nil {
-		t.Log("a document still had space")
-	}
-	if err := os.Remove(other); err != nil {
-		t.Fatal(err)
-	}
-	close(stop) // or they fill the room's log while it is looked whether all goes on
-	authors.Wait()
-	until(t, "the log store writes again", func() bool { return !j.server.failed.Load() && j.Waits("a") == 0 })
-	until(t, "documents are kept", func() bool { return j.Keep(t.Context(), "a", "note", []byte("free")) == nil })
-
-	last := entry("last")
-	mustAppend(t, j, "a", last)
-	saved[string(last)] = true
-	times := map[string]int{}
-	for _, e := range follow(t, j, "a", len(saved)) {
-		times[string(e.Body)]++
-	}
-	for e := range saved {
-		if times[e] != 1 {
-			t.Errorf("%.30s was acknowledged, and is there %d times", e, times[e])
+	must(t, os.Remove(filepath.Join(dir, "logs")))
+	mustAppend(t, j, "a", entry("last"))
+	saved = append(saved, string(entry("last")))
+	for i, e := range follow(t, j, "a", len(saved)) {
+		if string(e.Body) != saved[i] {
+			t.Errorf("entry %d is %.30s, want %.30s", i+1, e.Body, saved[i])
 		}
 	}
-	if len(times) != len(saved) {
-		t.Errorf("%d entries were acknowledged, and %d are there", len(saved), len(times))
+}
+
+func TestABackupLeavesTheReserveAloneAndDeletingFreesTheDisk(t *testing.T) {
+	t.Parallel()
+	j := open(t, Config{Dir: smallDisk(t, "290m")})
+	must(t, j.Backup(t.Context(), io.Discard))
+	must(t, j.KeepBuild(t.Context(), "large", make([]byte, 20<<20)))
+	if err := j.Backup(t.Context(), io.Discard); err == nil || !strings.Contains(err.Error(), "reserved for hand-ins") {
+		t.Errorf("a backup that needs the reserve: %v", err)
 	}
+	must(t, j.DropBuild(t.Context(), "large"))
+	s := j.db.(*sqlite)
+	s.jobs <- func() {
+		for !s.flush() {
+		}
+	}
+	until(t, "the files shrink", func() bool { return s.files.size() < 1<<20 })
 }

@@ -3,8 +3,6 @@ package journal
 import (
 	"slices"
 	"time"
-
-	"github.com/nats-io/nats.go"
 )
 
 // Horizon is the moment, in µs since 1970 on the clock of the log, up to which a room's followers here have all that was
@@ -15,7 +13,7 @@ func (j *Journal) Horizon(name string) int64 {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	now, least := time.Now().UnixMicro(), int64(0)
-	if j.server == nil {
+	if j.URL != "" {
 		var guard int64
 		least, guard = j.late.bounds()
 		now -= guard
@@ -64,11 +62,9 @@ type lateness struct {
 	n    int // of all messages
 }
 
-func (l *lateness) note(m *nats.Msg) {
-	if at, err := time.Parse(time.RFC3339Nano, m.Header.Get("Nats-Time-Stamp")); err == nil {
-		l.last[l.n%len(l.last)] = time.Since(at).Microseconds()
-		l.n++
-	}
+func (l *lateness) note(stamp int64) {
+	l.last[l.n%len(l.last)] = time.Now().UnixMicro() - stamp
+	l.n++
 }
 
 // bounds returns the least lateness, and how much more others may need.

@@ -4,7 +4,6 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"log"
 	"log/slog"
 	"os"
 	"runtime"
@@ -13,23 +12,20 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/server/servertest/cluster"
+	"quorumlab/server/internal/storage/pgtest"
 )
 
 func TestMain(m *testing.M) {
 	if dir := os.Getenv(victimDir); dir != "" {
 		pour(dir)
 	}
-	if text := os.Getenv(memberRole); text != "" {
-		log.Fatalln("a NATS server has ended:", cluster.Run(context.Background(), text))
-	}
 	os.Exit(m.Run())
 }
 
-// open starts a journal with a real server in dir, until the test ends.
+// open starts a journal until the test ends.
 func open(t testing.TB, c Config) *Journal {
 	t.Helper()
-	if c.Dir == "" {
+	if c.Dir == "" && c.URL == "" {
 		c.Dir = t.TempDir()
 	}
 	c.Log = slog.New(slog.NewTextHandler(t.Output(), &slog.HandlerOptions{Level: slog.LevelWarn}))
@@ -39,6 +35,19 @@ func open(t testing.TB, c Config) *Journal {
 	}
 	t.Cleanup(j.Close)
 	return j
+}
+
+// onBoth runs a test on SQLite and on PostgreSQL.
+func onBoth(t *testing.T, test func(*testing.T, *Journal)) {
+	t.Run("sqlite", func(t *testing.T) { test(t, open(t, Config{})) })
+	t.Run("postgres", func(t *testing.T) { test(t, open(t, Config{URL: pgtest.URL(t)})) })
+}
+
+func must(t testing.TB, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
 }
 
 func entry(format string, v ...any) json.RawMessage {

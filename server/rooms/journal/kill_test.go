@@ -78,9 +78,14 @@ func TestKilledAtAnyMomentNothingAcknowledgedIsLostAndNothingComesTwice(t *testi
 
 // A killed process loses nothing that the kernel has. What is not synced is lost when the power fails, and that no test
 // can bring about.
-func TestTheServerInsideIsToldToSyncEachMessage(t *testing.T) {
+func TestSQLiteIsToldToSyncEachCommit(t *testing.T) {
 	t.Parallel()
-	if j := open(t, Config{}); !j.server.server.JetStreamConfig().SyncAlways {
+	const full = 2
+	var level int64
+	must(t, open(t, Config{}).transact(t.Context(), writing, func(tx *transaction) error {
+		return tx.query(`PRAGMA synchronous`, nil, []any{&level}, nil)
+	}))
+	if level != full {
 		t.Error("it acknowledges what is not on the disk")
 	}
 }

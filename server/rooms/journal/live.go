@@ -1,35 +1,21 @@
 package journal
 
-import (
-	"strings"
-
-	"github.com/nats-io/nats.go"
-)
-
-// listen begins to pass on what is live, of all rooms.
-func (j *Journal) listen() (err error) {
-	if j.feed, err = j.conn.Subscribe(liveSubject(">"), j.live); err != nil {
-		return err
-	}
-	return j.conn.Flush()
-}
-
 // live passes a message of any room to those who follow it here.
-func (j *Journal) live(m *nats.Msg) {
+func (j *Journal) live(name string, s stored) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
-	if j.server == nil {
-		j.late.note(m)
+	if s.body != nil {
+		j.late.note(s.stamp)
 	}
-	r := j.rooms[strings.TrimPrefix(m.Subject, liveSubject(""))]
+	r := j.rooms[name]
 	if r == nil {
 		return
 	}
 	for f := range r.followers {
-		f.backlog = append(f.backlog, m)
-		f.waiting += len(m.Data) + perMessage
+		f.backlog = append(f.backlog, s)
+		f.waiting += len(s.body) + perMessage
 		switch {
-		case m.Header == nil: // as Purge says it
+		case s.body == nil:
 			j.expel(f, ErrPurged)
 		case f.waiting > backlogMax:
 			j.expel(f, ErrSlow)
@@ -65,7 +51,7 @@ func (f *follower) rouse() {
 }
 
 // news returns what others have told the follower since it last asked.
-func (j *Journal) news(f *follower) (live []*nats.Msg, look bool) {
+func (j *Journal) news(f *follower) (live []stored, look bool) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	live, look = f.backlog, f.look

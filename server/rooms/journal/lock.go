@@ -5,7 +5,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"quorumlab/server/internal/storage/filestore"
+	"quorumlab/server/internal/storage/filelock"
 )
 
 const lockFile = "lock"
@@ -19,26 +19,9 @@ func lock(dir string) (*os.File, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := filestore.TryLock(f); err != nil {
+	if err := filelock.TryLock(f); err != nil {
 		f.Close()
 		return nil, fmt.Errorf("%s is locked by another process; stop it or use a different directory (%w)", dir, err)
 	}
 	return f, nil
-}
-
-// isLocked reports whether a journal is open in a directory.
-func isLocked(dir string) bool {
-	f, err := os.Open(filepath.Join(dir, lockFile))
-	if err != nil {
-		return false
-	}
-	defer f.Close()
-	return filestore.TryLock(f) != nil
-}
-
-// isInPlace reports whether an open file still has its name.
-func isInPlace(f *os.File) bool {
-	opened, errOpened := f.Stat()
-	named, errNamed := os.Stat(f.Name())
-	return errOpened == nil && errNamed == nil && os.SameFile(opened, named)
 }

@@ -12,7 +12,7 @@ import (
 	"sync"
 	"time"
 
-	"quorumlab/server/internal/storage/filestore"
+	"quorumlab/server/internal/storage/filelock"
 )
 
 const (
@@ -67,7 +67,7 @@ func (a Access) write(dir string) (*os.File, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := filestore.TryLock(f); err != nil {
+	if err := filelock.TryLock(f); err != nil {
 		f.Close()
 		return nil, fmt.Errorf("another server is using %s: %w", dir, err)
 	}

@@ -63,9 +63,10 @@ type Listing struct {
 
 // A Verdict is the result of verifying a store.
 type Verdict struct {
-	Faults   []string `json:"faults"` // in the files
+	Faults   []string `json:"faults"` // what a repair would deal with; while there are any, the items are not checked
+	Lost     []string `json:"lost"`   // what earlier damage has destroyed
 	Items    []Item   `json:"items"`
-	External bool     `json:"external"` // the files are in other servers, and were not checked
+	External bool     `json:"external"` // the data is in PostgreSQL, whose own files were not checked
 }
 
 // A Service carries out the requests.

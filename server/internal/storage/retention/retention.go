@@ -63,8 +63,9 @@ func (m *Mark) Advance(expired bool, up Uptime) Step {
 
 // Documents is the part of [journal.Bucket] that a Meter uses.
 type Documents interface {
-	Revision(ctx context.Context, owner, name string) ([]byte, uint64, error)
-	Replace(ctx context.Context, owner, name string, text []byte, revision uint64) error
+	Update(ctx context.Context, owner string, change func(context.Context) error) error
+	Get(ctx context.Context, owner, name string) ([]byte, error)
+	Put(ctx context.Context, owner, name string, text []byte) error
 }
 
 // The document with the total uptime, in nanoseconds.
@@ -83,26 +84,27 @@ type Meter struct {
 
 // Read returns the uptime, given how long this process has run. Time that a full store can't record is added later.
 func (m *Meter) Read(ctx context.Context, store Documents, process time.Duration) (Uptime, error) {
-	text, revision, err := store.Revision(ctx, totalOwner, totalName)
-	var total int64
-	if err == nil {
-		total, err = strconv.ParseInt(string(text), 10, 64)
-	}
-	if err != nil && !errors.Is(err, journal.ErrNothing) {
-		return Uptime{}, fmt.Errorf("reading the uptime: %w", err)
-	}
-	up := Uptime{time.Duration(total), process}
-	if m.last == nil || m.last.Total != up.Total {
-		m.last = &up
-		return up, nil
-	}
-	up.Total += process - m.last.Process
-	err = store.Replace(ctx, totalOwner, totalName, strconv.AppendInt(nil, int64(up.Total), 10), revision)
+	up := Uptime{Process: process}
+	err := store.Update(ctx, totalOwner, func(ctx context.Context) error {
+		var total int64
+		text, err := store.Get(ctx, totalOwner, totalName)
+		if err == nil {
+			total, err = strconv.ParseInt(string(text), 10, 64)
+		}
+		if err != nil && !errors.Is(err, journal.ErrNothing) {
+			return err
+		}
+		if up.Total = time.Duration(total); m.last == nil || m.last.Total != up.Total {
+			return nil
+		}
+		up.Total += process - m.last.Process
+		return store.Put(ctx, totalOwner, totalName, strconv.AppendInt(nil, int64(up.Total), 10))
+	})
 	switch {
 	case err == nil:
 		m.last = &up
-	case !errors.Is(err, journal.ErrChanged) && !errors.Is(err, journal.ErrStoreFull):
-		return Uptime{}, fmt.Errorf("storing the uptime: %w", err)
+	case !errors.Is(err, journal.ErrStoreFull):
+		return Uptime{}, fmt.Errorf("counting the uptime: %w", err)
 	}
 	return up, nil
 }

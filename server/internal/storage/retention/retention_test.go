@@ -13,14 +13,18 @@ type document struct {
 	full bool
 }
 
-func (d *document) Revision(context.Context, string, string) ([]byte, uint64, error) {
-	if d.text == nil {
-		return nil, 0, journal.ErrNothing
-	}
-	return d.text, 1, nil
+func (*document) Update(ctx context.Context, _ string, change func(context.Context) error) error {
+	return change(ctx)
 }
 
-func (d *document) Replace(_ context.Context, _, _ string, text []byte, _ uint64) error {
+func (d *document) Get(context.Context, string, string) ([]byte, error) {
+	if d.text == nil {
+		return nil, journal.ErrNothing
+	}
+	return d.text, nil
+}
+
+func (d *document) Put(_ context.Context, _, _ string, text []byte) error {
 	if d.full {
 		return journal.ErrStoreFull
 	}
