@@ -1,7 +1,6 @@
 package rooms
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"net/http"
@@ -18,6 +17,7 @@ var (
 	errArchives    = refused(http.StatusTooManyRequests, "rate", "You are downloading the submissions too often: the limit is once every 2 seconds. Wait a moment and try again.")
 	errRequests    = refused(http.StatusTooManyRequests, "rate", "Too many requests for this assignment: the limit is 50 per second. Wait a moment and try again.")
 	errWorkFull    = refused(http.StatusInsufficientStorage, wire.NoRoom, "The server is out of storage, so this was not saved. Earlier submissions are safe. Contact the site administrator.")
+	errWorkDamaged = refused(http.StatusConflict, "damaged", "The server's storage is damaged, and it could not repair itself. Nothing was changed. Contact the site administrator.")
 	errWorkUnsaved = refused(http.StatusServiceUnavailable, wire.Down, "The server can't reach its storage. Try again in a minute.")
 )
 
@@ -84,6 +84,8 @@ func explainStorage(err error) error {
 	switch {
 	case errors.Is(err, journal.ErrStoreFull):
 		return errWorkFull
+	case errors.Is(err, journal.ErrDamaged):
+		return errWorkDamaged
 	case errors.Is(err, journal.ErrAway), errors.Is(err, context.DeadlineExceeded):
 		return errWorkUnsaved
 	}
@@ -92,7 +94,7 @@ func explainStorage(err error) error {
 
 func (h *Rooms) assignmentStore(m assignments.Materials) assignments.Store {
 	return assignments.Store{
-		Journal: h.journal.Coursework(), Legacy: h.journal.Rooms(), Space: h.journal, Locks: &h.assignmentLocks, Courses: h.course,
+		Journal: h.journal.Coursework(), Space: h.journal, Courses: h.course,
 		Retention: h.KeepWork, Materials: m, Now: h.now, Skeleton: func(name string) string { return skeletons(name)[1] },
 	}
 }
@@ -147,9 +149,7 @@ type zipFile []byte
 
 // archive builds the whole zip before any of it is sent, so that a failure is a refusal and not a truncated download.
 func archive(s assignments.Store, ctx context.Context, r assignments.Request) (zipFile, error) {
-	var zip bytes.Buffer
-	err := s.Archive(ctx, r, &zip)
-	return zip.Bytes(), err
+	return s.Archive(ctx, r)
 }
 
 // AssignmentPage returns the path on which an assignment's students work, or "" if there is no such assignment.

@@ -1,24 +1,18 @@
 package assignments
 
 import (
+	"cmp"
 	"context"
 	"errors"
-	"slices"
 	"strings"
-
-	"quorumlab/server/rooms/journal"
 )
 
 // Damage is never stored. It is derived from what the documents lack, so it ends when a text is stored again or a backup is restored.
 
-// isLost reports whether a text is missing although the student's record still names it.
+// isLost reports whether the text of a version is missing.
 func (s Store) isLost(ctx context.Context, a assignment, v *version) (bool, error) {
-	_, _, err := s.Journal.Revision(ctx, a.id, textName(v.Row, v.Text))
-	if !errors.Is(err, journal.ErrNothing) {
-		return false, err
-	}
-	rec, err := s.record(ctx, a, v.Row)
-	return slices.Contains(rec.texts, v.Text), ignore(err, errNoStudent)
+	_, err := s.readText(ctx, a, v)
+	return errors.Is(err, errLostText), ignore(err, errLostText)
 }
 
 // markLost sets Damaged in the receipts whose texts are lost, and drops a lost draft. It skips the texts that are known to be present.
@@ -41,76 +35,40 @@ func (s Store) markLost(ctx context.Context, a assignment, rec *record, present 
 	return nil
 }
 
-// restore stores a text again wherever a record names it and it is lost, so that its receipt stands. It returns those versions.
-func (s Store) restore(ctx context.Context, a assignment, rec record, text string) (restored []*version, _ error) {
-	sum := digest(text)
-	for _, v := range rec.versions() {
-		if v.SHA256 != sum {
-			continue
-		}
-		lost, err := s.isLost(ctx, a, v)
-		if err != nil {
-			return nil, err
-		}
-		if !lost {
-			continue
-		}
-		if err := s.Space.SpaceInReserve(len(text)); err != nil {
-			return nil, err
-		}
-		if err := s.Journal.Keep(ctx, a.id, textName(v.Row, v.Text), []byte(text)); err != nil {
-			return nil, err
-		}
-		restored = append(restored, v)
-	}
-	return restored, nil
-}
-
-// A listing is the set of the names of an assignment's student documents, including the markers of deleted students.
+// A listing has the names of an assignment's documents, and is false for the lost ones.
 type listing map[string]bool
 
-func (s Store) listing(ctx context.Context, id string) (listing, error) {
-	names, err := s.Journal.Names(ctx, id, "student.>")
-	listed := listing{}
-	for _, name := range names[id] {
+func (s Store) listing(ctx context.Context, id, pattern string) (listing, error) {
+	names, errNames := s.Journal.Names(ctx, id, pattern)
+	lost, errLost := s.Journal.Lost(ctx, id, pattern)
+	listed := make(listing, len(names))
+	for _, name := range names {
 		listed[name] = true
 	}
-	return listed, err
+	for _, name := range lost {
+		listed[name] = false
+	}
+	return listed, errors.Join(errNames, errLost)
 }
 
 func studentOf(name string) string { return strings.Split(name, ".")[1] }
 
-// authors returns the set of students who have a text.
-func (l listing) authors() map[string]bool {
+// lostRecords returns the set of the students who have documents, but no record.
+func (l listing) lostRecords() map[string]bool {
 	students := map[string]bool{}
 	for name := range l {
-		if strings.Contains(name, ".text.") {
-			students[studentOf(name)] = true
+		if student := studentOf(name); !l[recordName(student)] {
+			students[student] = true
 		}
 	}
 	return students
 }
 
-// lostStudents counts the students who have a text, but neither a record nor a deletion marker.
-func (l listing) lostStudents() (n int) {
-	for student := range l.authors() {
-		if !l[recordName(student)] {
-			n++
-		}
+// whyMissing explains a missing document: it is damaged if any trace of it, or of what depends on it, remains.
+func (s Store) whyMissing(ctx context.Context, id, traces string, damaged, unknown error) error {
+	names, err := s.Journal.Names(ctx, id, traces)
+	if len(names) > 0 {
+		return damaged
 	}
-	return n
-}
-
-// whyMissing explains a document that has neither a value nor a marker: it is damaged if documents that depend on it exist.
-func (s Store) whyMissing(ctx context.Context, id, dependents string, damaged, unknown error) error {
-	for _, bucket := range []Journal{s.Journal, s.Legacy} {
-		n, err := bucket.Count(ctx, id, dependents)
-		if err != nil {
-			return err
-		}
-		if n > 0 {
-			return damaged
-		}
-	}
-	return unknown
+	return cmp.Or(err, unknown)
 }

@@ -3,12 +3,10 @@ package assignments
 import (
 	"context"
 	"errors"
-	"maps"
 	"slices"
 	"time"
 
 	"quorumlab/server/internal/storage/retention"
-	"quorumlab/server/rooms/journal"
 )
 
 // DefaultRetention is the usual time from a deadline to the deletion.
@@ -56,96 +54,34 @@ func (s Store) postpone(a *assignment, deletes int64) error {
 	return nil
 }
 
-// IDs lists the assignments, including those that are hidden, damaged, deleted or not yet migrated.
+// IDs lists the assignments, including those that are hidden or damaged.
 func (s Store) IDs(ctx context.Context) ([]string, error) {
-	legacy, err := s.Legacy.Names(ctx, "*", ">") // first, in case one is being migrated
-	if err != nil {
-		return nil, err
-	}
-	maps.DeleteFunc(legacy, func(_ string, names []string) bool { return !slices.ContainsFunc(names, IsDocument) })
-	all, err := s.Journal.Names(ctx, "*", ">")
-	if err != nil {
-		return nil, err
-	}
-	maps.Copy(all, legacy)
-	return slices.DeleteFunc(slices.Sorted(maps.Keys(all)), func(id string) bool { return !IsID(id) }), nil
+	owners, err := s.Journal.Owners(ctx)
+	return slices.DeleteFunc(owners, func(id string) bool { return !IsID(id) }), err
 }
 
-// Sweep migrates an assignment if necessary, and hides, restores or purges it according to its deletion date.
+// Sweep hides, restores or purges an assignment according to its deletion date. Homework lasts as long as its class.
 func (s Store) Sweep(ctx context.Context, id string, up retention.Uptime) (retention.Step, error) {
-	if err := s.migrate(ctx, id); err != nil {
-		return retention.None, err
-	}
 	a, err := s.stored(ctx, id)
-	if a.Course != "" { // homework lasts as long as its class
-		if errors.Is(err, ErrGone) {
-			err = s.delete(ctx, id, RecordName, ">")
-		}
-		return retention.None, ignore(err, ErrDamaged)
+	if a.Course != "" && errors.Is(err, ErrGone) {
+		return retention.None, s.Journal.Forget(ctx, id, ">")
 	}
-	if errors.Is(err, ErrGone) || errors.Is(err, ErrDamaged) { // only an administrator deletes the remains of a damaged one
+	if err != nil || a.Course != "" { // only an administrator deletes the remains of a damaged one
+		return retention.None, ignore(ignore(err, ErrGone), ErrDamaged)
+	}
+	if a.Advance(s.expired(a), up) == retention.None && a.Deletes == s.deletes(a) {
 		return retention.None, nil
 	}
-	if err != nil {
-		return retention.None, err
-	}
-	step := a.Advance(s.expired(a), up)
-	switch {
-	case step == retention.Purge:
-		err = s.Journal.Delete(ctx, id, RecordName, a.revision, ">")
-	case step != retention.None || a.Deletes != s.deletes(a):
+	step, err := update(ctx, s, id, s.stored, func(ctx context.Context, a assignment) (retention.Step, error) {
+		step := a.Advance(s.expired(a), up)
+		if step == retention.Purge {
+			return step, s.Journal.Forget(ctx, id, ">")
+		}
 		a.Deletes = s.deletes(a)
-		err = s.replace(ctx, id, RecordName, a, a.revision)
-	}
+		return step, s.keep(ctx, a)
+	})
 	if err != nil {
-		return retention.None, ignore(err, journal.ErrChanged) // the next sweep looks again
+		return retention.None, ignore(err, ErrGone)
 	}
 	return step, nil
-}
-
-// FinishDeletions purges what a crash has left of a deleted assignment, of its deleted students, or of its migration.
-func (s Store) FinishDeletions(ctx context.Context, id string) error {
-	if err := s.finishMigration(ctx, id); err != nil {
-		return err
-	}
-	listed, err := s.listing(ctx, id)
-	if err != nil || len(listed) == 0 {
-		return err
-	}
-	records, err := readRecords(ctx, s.Journal, assignment{id: id})
-	if err != nil {
-		return err
-	}
-	absent := listed.authors()
-	for _, rec := range records {
-		delete(absent, rec.student)
-	}
-	for student := range absent {
-		if err := s.finishDeletion(ctx, id, recordName(student), allNames(student)); err != nil {
-			return err
-		}
-	}
-	return s.finishDeletion(ctx, id, RecordName, ">")
-}
-
-// finishDeletion purges the dependents of a document if it has a deletion marker.
-func (s Store) finishDeletion(ctx context.Context, id, name, dependents string) error {
-	_, marker, err := s.Journal.Revision(ctx, id, name)
-	if !errors.Is(err, journal.ErrNothing) || marker == 0 {
-		return ignore(err, journal.ErrNothing)
-	}
-	return ignore(s.Journal.Delete(ctx, id, name, marker, dependents), journal.ErrChanged)
-}
-
-// delete deletes a document and its dependents for good, whatever its revision.
-func (s Store) delete(ctx context.Context, id, name, dependents string) error {
-	for {
-		_, revision, err := s.Journal.Revision(ctx, id, name)
-		if err := ignore(err, journal.ErrNothing); err != nil {
-			return err
-		}
-		if err := s.Journal.Delete(ctx, id, name, revision, dependents); !errors.Is(err, journal.ErrChanged) {
-			return err
-		}
-	}
 }

@@ -1,13 +1,11 @@
 package assignments
 
-import (
-	"context"
-	"errors"
-
-	"quorumlab/server/rooms/journal"
-)
+import "context"
 
 // Homework is an assignment that belongs to a class. The class has its keys, its students' names and its deletion date.
+
+// ClassPrefix and a class's ID are the owner of its documents. Every change of its homework holds that owner's lock.
+const ClassPrefix = "class-"
 
 // A Course is a class, as its homework sees it at one moment.
 type Course interface {
@@ -32,17 +30,14 @@ type Member struct {
 	Rows    []string // Student, and the rows that were merged into it
 }
 
-// CreateHomework stores a new assignment of a class. It calls announce with its ID first, so that none is ever left unlisted.
-func (s Store) CreateHomework(ctx context.Context, class, work string, due int64, announce func(id string) error) (About, error) {
+// CreateHomework stores a new assignment of a class. The caller holds the class's lock.
+func (s Store) CreateHomework(ctx context.Context, class, work string, due int64) (About, error) {
 	course, err := s.Courses(ctx, class)
 	if err != nil {
 		return About{}, err
 	}
 	a, err := s.prepare(assignment{Course: class, course: course}, work, due)
 	if err != nil {
-		return About{}, err
-	}
-	if err := announce(a.id); err != nil {
 		return About{}, err
 	}
 	return s.about(a), s.keep(ctx, a)
@@ -58,12 +53,9 @@ func (s Store) Receipts(ctx context.Context, id string, m Member) (Own, error) {
 	return s.own(a, rec), err
 }
 
-// Erase deletes the work of one row for good. Its marker also stops a first hand-in that is in flight.
+// Erase deletes the work of one row. The caller holds the class's lock.
 func (s Store) Erase(ctx context.Context, id, row string) error {
-	if _, _, err := s.Journal.Revision(ctx, id, RecordName); err != nil {
-		return ignore(err, journal.ErrNothing)
-	}
-	return s.delete(ctx, id, recordName(row), allNames(row))
+	return s.Journal.Forget(ctx, id, allNames(row))
 }
 
 // memberRecord reads the record of one of a member's rows, with the others as merged. A row without work has an empty record.
@@ -71,8 +63,7 @@ func (s Store) memberRecord(ctx context.Context, a assignment, m Member, own str
 	stored := map[string]record{}
 	for _, row := range m.Rows {
 		rec, err := s.record(ctx, a, row)
-		noWork := errors.Is(err, errNoStudent) && rec.revision == 0
-		if err != nil && !noWork {
+		if err := ignore(err, errNoStudent); err != nil {
 			return record{}, err
 		}
 		stored[row] = rec

@@ -11,7 +11,6 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"quorumlab/protocols/play/roomlog"
-	"quorumlab/server/rooms/journal"
 )
 
 var newKey = regexp.MustCompile(`^[A-Za-z0-9]{26,64}$`)
@@ -30,14 +29,7 @@ func (s Store) Join(ctx context.Context, r Request) (Own, error) {
 	if err := cmp.Or(errName, CheckNewKey(r.Key)); err != nil {
 		return Own{}, err
 	}
-	for added := ""; ; {
-		a, err := s.assignment(ctx, r.ID)
-		if errors.Is(err, ErrGone) && added != "" { // it was deleted during this request
-			err = errors.Join(err, s.Journal.Forget(ctx, r.ID, allNames(added)))
-		}
-		if err != nil {
-			return Own{}, err
-		}
+	return update(ctx, s, r.ID, s.assignment, func(ctx context.Context, a assignment) (Own, error) {
 		if a.course != nil {
 			return Own{}, errJoinClass
 		}
@@ -52,57 +44,24 @@ func (s Store) Join(ctx context.Context, r Request) (Own, error) {
 		case !errors.Is(err, errNoStudent):
 			return Own{}, err
 		}
-		added = rec.student
-		err = s.add(ctx, a, record{student: added, revision: rec.revision, Name: name, Joined: s.Now().UnixMilli(), KeyHash: hash(r.Key)})
-		if err != nil && !errors.Is(err, journal.ErrChanged) {
-			return Own{}, err
-		}
-	}
+		rec = record{student: rec.student, Name: name, Joined: s.Now().UnixMilli(), KeyHash: hash(r.Key)}
+		return s.own(a, rec), s.add(ctx, a, rec)
+	})
 }
 
-// add stores a new student's record. Students who join at the same moment at different servers can exceed StudentsMax.
+// add stores a new student's record.
 func (s Store) add(ctx context.Context, a assignment, rec record) error {
 	if a.Locked {
 		return errLocked
 	}
-	if err := s.Space.SpaceForNew(); err != nil {
+	others, err := s.Journal.All(ctx, a.id, recordName("*"))
+	if err := cmp.Or(err, s.Space.SpaceForNew()); err != nil {
 		return err
 	}
-	locks := s.Locks.of(a.id)
-	joining := int(locks.joining.Add(1))
-	defer locks.joining.Add(-1)
-	if err := s.addIfAllFit(ctx, a, rec, joining); !errors.Is(err, errCrowded) {
-		return err
-	}
-	locks.admitting.Lock()
-	defer locks.admitting.Unlock()
-	others, errOthers := s.Journal.AllLatest(ctx, a.id, recordName("*"))
-	names, errNames := s.Journal.Count(ctx, a.id, recordName("*"))
-	switch err := errors.Join(errOthers, errNames); {
-	case err != nil:
-		return err
-	case len(others) >= StudentsMax:
-		return errCrowded
-	case names >= namesMax && rec.revision == 0:
-		return errManyNames
-	}
-	return s.replace(ctx, a.id, recordName(rec.student), rec, rec.revision)
-}
-
-// addIfAllFit adds a student without reading the others or waiting for them. It returns errCrowded if that could exceed the limit. Everyone
-// who started to join earlier is either among those still joining or in the count, which also includes deleted students.
-func (s Store) addIfAllFit(ctx context.Context, a assignment, rec record, joining int) error {
-	admitting := &s.Locks.of(a.id).admitting
-	admitting.RLock()
-	defer admitting.RUnlock()
-	names, err := s.Journal.Count(ctx, a.id, recordName("*"))
-	if err != nil {
-		return err
-	}
-	if names+joining > StudentsMax {
+	if len(others) >= StudentsMax {
 		return errCrowded
 	}
-	return s.replace(ctx, a.id, recordName(rec.student), rec, rec.revision)
+	return s.keepRecord(ctx, a, rec)
 }
 
 // CleanName normalizes a name's spaces and accents.

@@ -22,9 +22,8 @@ type record struct {
 	Late     *version `json:"late,omitempty"`
 	Draft    *version `json:"draft,omitempty"`
 
-	student  string
-	revision uint64
-	texts    []string // the texts that the stored record names
+	student string
+	texts   []string // the texts that the stored record names
 
 	lostDraft string // the hash of a draft that markLost has dropped
 
@@ -33,7 +32,7 @@ type record struct {
 	merged []record // the records of the member's other rows
 }
 
-// A version is a receipt and the ID of its text. IDs are never reused, so a text that no record names can safely be deleted.
+// A version is a receipt and the ID of its text.
 type version struct {
 	Receipt
 	Text string `json:"text"`
@@ -49,26 +48,24 @@ func recordName(student string) string     { return "student." + student + ".rec
 func textName(student, text string) string { return "student." + student + ".text." + text }
 func allNames(student string) string       { return "student." + student + ".>" }
 
-// record reads a student's record, or returns errNoStudent with the revision of their deletion marker, if they have one.
+// record reads a student's record, or returns errNoStudent.
 func (s Store) record(ctx context.Context, a assignment, student string) (record, error) {
 	if !studentID.MatchString(student) {
 		return record{}, errNoStudent
 	}
-	text, revision, err := s.Journal.Revision(ctx, a.id, recordName(student))
+	text, err := s.Journal.Get(ctx, a.id, recordName(student))
 	if errors.Is(err, journal.ErrNothing) {
 		err = errNoStudent
 	}
 	if err != nil {
-		return record{student: student, revision: revision}, err
+		return record{student: student}, err
 	}
-	rec, err := parseRecord(a, student, text)
-	rec.revision = revision
-	return rec, err
+	return parseRecord(a, student, text)
 }
 
 // readRecords reads the records of all of an assignment's students.
-func readRecords(ctx context.Context, from Journal, a assignment) (records []record, _ error) {
-	documents, err := from.AllLatest(ctx, a.id, recordName("*"))
+func (s Store) readRecords(ctx context.Context, a assignment) (records []record, _ error) {
+	documents, err := s.Journal.All(ctx, a.id, recordName("*"))
 	if err != nil {
 		return nil, err
 	}
@@ -144,22 +141,11 @@ func (r record) row() Student {
 	return Student{Student: r.student, Name: r.Name, Joined: r.Joined, OnTime: r.OnTime.receipt(), Late: r.Late.receipt()}
 }
 
-// readText returns the record that load gives, with the text of the version that pick selects, if any. If that text is lost, it
-// returns the record with errLostText.
-func (s Store) readText(ctx context.Context, id string, load func() (record, error), pick func(record) *version) (record, string, error) {
-	for missing := ""; ; {
-		rec, err := load()
-		if err != nil || pick(rec) == nil {
-			return rec, "", err
-		}
-		v := pick(rec)
-		text, _, err := s.Journal.Revision(ctx, id, textName(v.Row, v.Text))
-		if !errors.Is(err, journal.ErrNothing) {
-			return rec, string(text), err
-		}
-		if v.Text == missing {
-			return rec, "", errLostText
-		}
-		missing = v.Text // a newer version may have just replaced it
+// readText returns the text of a version, or errLostText.
+func (s Store) readText(ctx context.Context, a assignment, v *version) (string, error) {
+	text, err := s.Journal.Get(ctx, a.id, textName(v.Row, v.Text))
+	if errors.Is(err, journal.ErrNothing) {
+		err = errLostText
 	}
+	return string(text), err
 }

@@ -48,7 +48,6 @@ var (
 	errInvisible = Refusal{http.StatusBadRequest, "malformed", "Your name contains an invisible or control character. Type it again without pasting."}
 	errTaken     = Refusal{http.StatusConflict, "taken", "That name is already in use in this assignment. If it’s you, open your private link, or ask your teacher for a new one. If it’s a classmate, add an initial to your name."}
 	errLookalike = Refusal{http.StatusConflict, "taken", "This name looks too much like that of someone who has already joined. Add your surname or student number. If you joined before, open your private link."}
-	errManyNames = Refusal{http.StatusConflict, "limit", fmt.Sprintf("This assignment has reached its limit of %d names, including deleted students. Tell your teacher.", namesMax)}
 	errLocked    = Refusal{http.StatusForbidden, "locked", "Your teacher has closed this assignment to new students. Ask them to unlock it."}
 	errCrowded   = Refusal{http.StatusConflict, "limit", fmt.Sprintf("This assignment has reached its limit of %d students. Tell your teacher.", StudentsMax)}
 	errStale     = Refusal{http.StatusConflict, "stale", "You have newer work on another device. Choose which version to continue with."}

@@ -20,22 +20,7 @@ const (
 	TextMax     = 64 << 10 // bytes in a submission or draft
 	StudentsMax = 500
 	NameMax     = 80 // characters
-
-	// namesMax includes deleted students, whose markers count toward the 1,023 documents that the journal can read at once.
-	namesMax = 1000
 )
-
-// A Journal is the part of [journal.Bucket] that a Store uses. Its reads must be linearizable, except for Names and Count.
-type Journal interface {
-	Keep(ctx context.Context, owner, name string, text []byte) error
-	Revision(ctx context.Context, owner, name string) ([]byte, uint64, error)
-	Replace(ctx context.Context, owner, name string, text []byte, revision uint64) error
-	AllLatest(ctx context.Context, owner, names string) ([]journal.Document, error)
-	Names(ctx context.Context, owner, names string) (map[string][]string, error)
-	Count(ctx context.Context, owner, names string) (int, error)
-	Forget(ctx context.Context, owner, names string) error
-	Delete(ctx context.Context, owner, name string, revision uint64, dependents string) error
-}
 
 // Space is the part of [journal.Journal] that rations storage. Submissions may use the reserve; new assignments, students and drafts may not.
 type Space interface {
@@ -48,10 +33,8 @@ type Materials func(work string) (Material, bool)
 
 // A Store reads and writes assignments. It caches nothing, so any number of them can share a journal.
 type Store struct {
-	Journal   Journal
-	Legacy    Journal // where assignments were stored before they had their own bucket
+	Journal   *journal.Bucket
 	Space     Space
-	Locks     *Locks
 	Retention time.Duration // from a deadline to the deletion
 	Materials Materials
 	Courses   Courses
@@ -78,9 +61,8 @@ type assignment struct {
 	KeyHash []byte `json:"keyHash"`
 	retention.Mark
 
-	id       string
-	revision uint64
-	course   Course // set if Course is
+	id     string
+	course Course // set if Course is
 }
 
 func (a assignment) taughtWith(key string) bool {
@@ -124,13 +106,7 @@ func (s Store) prepare(a assignment, work string, due int64) (assignment, error)
 	return a, s.Space.SpaceForNew()
 }
 
-func (s Store) keep(ctx context.Context, a assignment) error {
-	text, err := json.Marshal(a)
-	if err != nil {
-		return err
-	}
-	return s.Journal.Keep(ctx, a.id, RecordName, text)
-}
+func (s Store) keep(ctx context.Context, a assignment) error { return s.put(ctx, a.id, RecordName, a) }
 
 // About returns what anyone with the link can read.
 func (s Store) About(ctx context.Context, r Request) (About, error) {
@@ -148,65 +124,97 @@ func (s Store) assignment(ctx context.Context, id string) (assignment, error) {
 }
 
 // stored reads an assignment, whether or not it has expired.
-func (s Store) stored(ctx context.Context, id string) (a assignment, err error) {
-	if !IsID(id) {
-		return a, ErrGone
-	}
-	a.id = id
-	a.revision, err = s.read(ctx, id, RecordName, &a)
-	if errors.Is(err, journal.ErrNothing) && a.revision == 0 {
-		if err := s.migrate(ctx, id); err != nil {
-			return assignment{}, err
-		}
-		a.revision, err = s.read(ctx, id, RecordName, &a)
-	}
-	switch {
-	case err == nil && a.Course != "":
+func (s Store) stored(ctx context.Context, id string) (assignment, error) {
+	a, err := s.document(ctx, id)
+	if err == nil && a.Course != "" {
 		a.course, err = s.Courses(ctx, a.Course)
-		return a, err
-	case !errors.Is(err, journal.ErrNothing):
-		return a, err
-	case a.revision == 0:
-		return assignment{}, s.whyMissing(ctx, id, "student.>", ErrDamaged, ErrGone)
 	}
-	return assignment{}, ErrGone
+	return a, err
+}
+
+// document reads an assignment without its class.
+func (s Store) document(ctx context.Context, id string) (assignment, error) {
+	if !IsID(id) {
+		return assignment{}, ErrGone
+	}
+	a := assignment{id: id}
+	text, err := s.Journal.Get(ctx, id, RecordName)
+	switch {
+	case errors.Is(err, journal.ErrDeleted):
+		return a, ErrGone
+	case errors.Is(err, journal.ErrNothing):
+		return a, s.whyMissing(ctx, id, ">", ErrDamaged, ErrGone)
+	case err != nil:
+		return a, err
+	}
+	err = json.Unmarshal(text, &a)
+	return a, err
+}
+
+// lock returns the owner whose lock every change of the assignment holds.
+func (a assignment) lock() string {
+	if a.Course != "" {
+		return ClassPrefix + a.Course
+	}
+	return a.id
 }
 
 // A loader is [Store.assignment] or [Store.stored].
 type loader func(ctx context.Context, id string) (assignment, error)
 
-// update edits an assignment and stores it, until no other request gets in between.
-func (s Store) update(ctx context.Context, id string, load loader, edit func(*assignment) error) (assignment, error) {
-	for {
-		a, err := load(ctx, id)
-		if err != nil {
-			return a, err
-		}
-		a.Deletes = s.deletes(a)
-		if err := edit(&a); err != nil {
-			return a, err
-		}
-		if err := s.replace(ctx, id, RecordName, a, a.revision); !errors.Is(err, journal.ErrChanged) {
-			return a, err
-		}
-	}
-}
-
-// read decodes a document. For a deleted one, it returns the marker's revision with journal.ErrNothing.
-func (s Store) read(ctx context.Context, id, name string, into any) (revision uint64, err error) {
-	text, revision, err := s.Journal.Revision(ctx, id, name)
+// update runs change in one transaction, on the assignment as load reads it there.
+func update[T any](ctx context.Context, s Store, id string, load loader, change func(context.Context, assignment) (T, error)) (result T, _ error) {
+	unlocked, err := s.document(ctx, id) // an assignment's class never changes
 	if err != nil {
-		return revision, err
+		return result, err
 	}
-	return revision, json.Unmarshal(text, into)
+	err = s.Journal.Update(ctx, unlocked.lock(), func(ctx context.Context) error {
+		a, err := load(ctx, id)
+		if err == nil {
+			result, err = change(ctx, a)
+		}
+		return err
+	})
+	return result, err
 }
 
-func (s Store) replace(ctx context.Context, id, name string, with any, revision uint64) error {
-	text, err := json.Marshal(with)
+// view is like update for a function that only reads.
+func view[T any](ctx context.Context, s Store, id string, load loader, read func(context.Context, assignment) (T, error)) (result T, _ error) {
+	err := s.Journal.View(ctx, func(ctx context.Context) error {
+		a, err := load(ctx, id)
+		if err == nil {
+			result, err = read(ctx, a)
+		}
+		return err
+	})
+	return result, err
+}
+
+// edit changes an assignment's own document.
+func (s Store) edit(ctx context.Context, id string, load loader, change func(*assignment) error) error {
+	_, err := update(ctx, s, id, load, func(ctx context.Context, a assignment) (done struct{}, _ error) {
+		a.Deletes = s.deletes(a)
+		if err := change(&a); err != nil {
+			return done, err
+		}
+		return done, s.keep(ctx, a)
+	})
+	return err
+}
+
+func (s Store) put(ctx context.Context, id, name string, value any) error {
+	text, err := json.Marshal(value)
 	if err != nil {
 		return err
 	}
-	return s.Journal.Replace(ctx, id, name, text, revision)
+	return s.Journal.Put(ctx, id, name, text)
+}
+
+func ignore(err, harmless error) error {
+	if errors.Is(err, harmless) {
+		return nil
+	}
+	return err
 }
 
 // IsID reports whether id is a UUID in the form that the server writes.

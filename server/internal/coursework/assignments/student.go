@@ -1,35 +1,34 @@
 package assignments
 
 import (
+	"cmp"
 	"context"
 	"encoding/hex"
 	"errors"
 	"strings"
 )
 
-// student reads the assignment and the record that the request's key opens.
-func (s Store) student(ctx context.Context, r Request) (assignment, record, error) {
-	a, err := s.assignment(ctx, r.ID)
-	if err != nil {
-		return a, record{}, err
-	}
+// student reads the record that the request's key opens.
+func (s Store) student(ctx context.Context, a assignment, r Request) (record, error) {
 	if a.course != nil {
 		m, row, err := a.course.MemberWith(ctx, r.Key)
 		if err != nil {
-			return assignment{}, record{}, err
+			return record{}, err
 		}
-		rec, err := s.memberRecord(ctx, a, m, row)
-		return a, rec, err
+		return s.memberRecord(ctx, a, m, row)
 	}
 	rec, err := s.record(ctx, a, r.Student)
-	unrecorded := errors.Is(err, errNoStudent) && rec.student != "" && rec.revision == 0
-	if unrecorded {
-		return assignment{}, record{}, s.whyMissing(ctx, a.id, allNames(rec.student), errLostStudent, errStudentKey)
+	if errors.Is(err, errNoStudent) && rec.student != "" {
+		listed, err := s.listing(ctx, a.id, allNames(rec.student))
+		if len(listed.lostRecords()) > 0 {
+			return record{}, errLostStudent
+		}
+		return record{}, cmp.Or(err, error(errStudentKey))
 	}
 	if errors.Is(err, errNoStudent) || err == nil && !opens(r.Key, rec.KeyHash) {
-		return assignment{}, record{}, errStudentKey
+		return record{}, errStudentKey
 	}
-	return a, rec, err
+	return rec, err
 }
 
 func (s Store) own(a assignment, rec record) Own {
@@ -39,44 +38,44 @@ func (s Store) own(a assignment, rec record) Own {
 
 // Own returns a student's receipts and one of their texts. If the newest text is lost, there is none.
 func (s Store) Own(ctx context.Context, r Request) (Own, error) {
-	var a assignment
-	load := func() (rec record, err error) {
-		a, rec, err = s.student(ctx, r)
+	return view(ctx, s, r.ID, s.assignment, func(ctx context.Context, a assignment) (Own, error) {
+		rec, err := s.student(ctx, a, r)
 		if err == nil {
 			err = s.markLost(ctx, a, &rec, func(*version) bool { return false })
 		}
-		return rec, err
-	}
-	pick := record.newest
-	if r.Attempt != 0 {
-		pick = func(rec record) *version {
-			return rec.submitted(func(v *version) bool { return v.Attempt == r.Attempt })
+		if err != nil {
+			return Own{}, err
 		}
-	}
-	rec, text, err := s.readText(ctx, r.ID, load, pick)
-	if err == nil && r.Attempt != 0 && pick(rec) == nil {
-		err = errNoVersion
-	}
-	if r.Attempt == 0 {
-		err = ignore(err, errLostText)
-	}
-	own := s.own(a, rec)
-	own.Text = text
-	return own, err
+		own, v := s.own(a, rec), rec.newest()
+		if r.Attempt != 0 {
+			v = rec.submitted(func(v *version) bool { return v.Attempt == r.Attempt })
+		}
+		switch {
+		case r.Attempt != 0 && v == nil:
+			return Own{}, errNoVersion
+		case r.Attempt == 0 && (v == nil || v.Damaged):
+			return own, nil
+		}
+		own.Text, err = s.readText(ctx, a, v)
+		return own, err
+	})
 }
 
 // Draft stores work in progress, for the student's other devices.
 func (s Store) Draft(ctx context.Context, r Request) (Own, error) {
-	a, rec, err := s.save(ctx, r, s.Space.SpaceForNew, func(_ assignment, rec *record, v version) {
-		if sameText(rec.combined().newest(), v) {
-			return
-		}
-		rec.Draft = nil
-		if !sameText(rec.combined().newest(), v) { // a return to the submitted text needs no draft
-			rec.Draft = &v
-		}
-	})
-	return s.own(a, rec), err
+	own, err := saving{Store: s, request: r, space: s.Space.SpaceForNew, place: placeDraft}.save(ctx)
+	own.Receipt = nil
+	return own, err
+}
+
+func placeDraft(_ assignment, rec *record, v version) {
+	if sameText(rec.combined().newest(), v) {
+		return
+	}
+	rec.Draft = nil
+	if !sameText(rec.combined().newest(), v) { // a return to the submitted text needs no draft
+		rec.Draft = &v
+	}
 }
 
 // HandIn stores a submission. The text that was handed in last gets its earlier receipt, so a retry after the deadline is still on time.
@@ -86,29 +85,28 @@ func (s Store) HandIn(ctx context.Context, r Request) (Own, error) {
 		return Own{}, errEmpty
 	}
 	space := func() error { return s.Space.SpaceInReserve(len(r.Text)) }
-	a, rec, err := s.save(ctx, r, space, func(a assignment, rec *record, v version) {
-		rec.Draft = nil
-		v.Late = v.At > a.Due
-		all := rec.combined()
-		last := newer(all.OnTime, all.Late)
-		switch {
-		case !sameText(last, v):
-			rec.Attempts = all.Attempts + 1
-		case last.Late && !v.Late: // a retry, through another server, has overtaken this request
-			rec.Late = nil
-		default:
-			return
-		}
-		v.Attempt = rec.Attempts
-		if v.Late {
-			rec.Late = &v
-		} else {
-			rec.OnTime = &v
-		}
-	})
-	own := s.own(a, rec)
-	own.Receipt = rec.submitted(func(v *version) bool { return v.SHA256 == digest(r.Text) }).receipt()
-	return own, err
+	return saving{Store: s, request: r, space: space, place: placeSubmission}.save(ctx)
+}
+
+func placeSubmission(a assignment, rec *record, v version) {
+	rec.Draft = nil
+	v.Late = v.At > a.Due
+	all := rec.combined()
+	last := newer(all.OnTime, all.Late)
+	switch {
+	case !sameText(last, v):
+		rec.Attempts = all.Attempts + 1
+	case last.Late && !v.Late: // a retry, through another server, has overtaken this request
+		rec.Late = nil
+	default:
+		return
+	}
+	v.Attempt = rec.Attempts
+	if v.Late {
+		rec.Late = &v
+	} else {
+		rec.OnTime = &v
+	}
 }
 
 func digest(text string) string { return hex.EncodeToString(hash(text)) }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/rand"
+	"errors"
 	"time"
 
 	"github.com/google/uuid"
@@ -34,73 +35,81 @@ type settings struct {
 // A class is what one request has read of a class.
 type class struct {
 	settings
-	store    Store
-	id       string
-	revision uint64 // of the settings, when they were first read
-	merges   merges
-	rows     map[string]row // nil until readRows
+	store  Store
+	id     string
+	merges merges
+	rows   map[string]row // nil until readRows, and after a row has changed
+	order  []string       // the keys of rows, in the order in which they joined
+
+	afterCommit []func(context.Context) error
 }
 
 // stored reads a class, whether or not it has expired.
-func (s Store) stored(ctx context.Context, id string) (*class, error) {
-	if !assignments.IsID(id) {
-		return nil, ErrGone
+func (s Store) stored(id string) loader {
+	return func(ctx context.Context) (_ *class, err error) {
+		if !assignments.IsID(id) {
+			return nil, ErrGone
+		}
+		c := &class{store: s, id: id}
+		c.settings, err = read[settings](ctx, c, settingsName)
+		switch {
+		case errors.Is(err, journal.ErrDeleted):
+			return nil, ErrGone
+		case errors.Is(err, journal.ErrNothing):
+			return nil, c.whyMissing(ctx)
+		case err != nil:
+			return nil, err
+		}
+		c.merges, err = read[merges](ctx, c, mergesName)
+		return c, ignore(err, journal.ErrNothing)
 	}
-	c := &class{store: s, id: id}
-	d, err := read[settings](ctx, c, settingsName)
-	if err != nil {
-		return nil, err
-	}
-	if !d.found {
-		return nil, c.whyMissing(ctx, d.revision)
-	}
-	m, err := read[merges](ctx, c, mergesName)
-	c.settings, c.revision, c.merges = d.value, d.revision, m.value
-	return c, err
 }
 
 // whyMissing tells a deleted or unknown class from one whose settings the store has lost.
-func (c *class) whyMissing(ctx context.Context, marker uint64) error {
-	if marker != 0 {
-		return ErrGone
-	}
-	others, err := c.store.Journal.Count(ctx, Owner(c.id), "*.>")
-	if others > 0 {
+func (c *class) whyMissing(ctx context.Context) error {
+	traces, err := c.names(ctx, ">")
+	if len(traces) > 0 {
 		return ErrDamaged
 	}
 	return cmp.Or(err, ErrGone)
 }
 
 // current reads a class that hasn't expired.
-func (s Store) current(ctx context.Context, id string) (*class, error) {
-	c, err := s.stored(ctx, id)
-	if err == nil && c.expired() {
-		return nil, ErrExpired
+func (s Store) current(id string) loader {
+	return func(ctx context.Context) (*class, error) {
+		c, err := s.stored(id)(ctx)
+		if err == nil && c.expired() {
+			return nil, ErrExpired
+		}
+		return c, err
 	}
-	return c, err
 }
 
 // taught reads the class that the request's key opens as its teacher's.
-func (s Store) taught(ctx context.Context, r Request) (*class, error) {
-	c, err := s.current(ctx, r.ID)
-	if err == nil && !c.TaughtWith(r.Key) {
-		return nil, errTeacherKey
+func (s Store) taught(r Request) loader {
+	return func(ctx context.Context) (*class, error) {
+		c, err := s.current(r.ID)(ctx)
+		if err == nil && !c.TaughtWith(r.Key) {
+			return nil, errTeacherKey
+		}
+		return c, err
 	}
-	return c, err
 }
 
 // byCode reads a class if a code is still its own, and otherwise returns journal.ErrNoRoom.
-func (s Store) byCode(ctx context.Context, id, code string) (*class, error) {
-	c, err := s.current(ctx, id)
-	if err == nil && c.Code == code {
-		return c, nil
+func (s Store) byCode(id, code string) loader {
+	return func(ctx context.Context) (*class, error) {
+		c, err := s.current(id)(ctx)
+		if err == nil && c.Code == code {
+			return c, nil
+		}
+		return nil, cmp.Or(ignore(err, ErrGone, ErrExpired), journal.ErrNoRoom)
 	}
-	return nil, cmp.Or(ignore(err, ErrGone, ErrExpired), journal.ErrNoRoom)
 }
 
 // NameByCode returns all that a code reveals. The code is as [journal.ReadCode] returns it.
 func (s Store) NameByCode(ctx context.Context, id, code string) (string, error) {
-	c, err := s.byCode(ctx, id, code)
+	c, err := s.byCode(id, code)(ctx)
 	if err != nil {
 		return "", err
 	}
@@ -109,7 +118,7 @@ func (s Store) NameByCode(ctx context.Context, id, code string) (string, error) 
 
 // About returns a class's settings without checking any key.
 func (s Store) About(ctx context.Context, id string) (About, error) {
-	c, err := s.current(ctx, id)
+	c, err := s.current(id)(ctx)
 	if err != nil {
 		return About{}, err
 	}
@@ -139,23 +148,14 @@ func (c *class) isOpen() bool  { return c.Open == nil || *c.Open }
 // yearAfter allows one more day, because a date from a form means the end of that day.
 func yearAfter(ms int64) int64 { return time.UnixMilli(ms).UTC().AddDate(1, 0, 1).UnixMilli() }
 
-// edit reads the settings into c again, calls change, and stores them.
-func (c *class) edit(ctx context.Context, change func() error) error {
-	_, err := update(ctx, c, settingsName, func(d *document[settings]) error {
-		if !d.found {
-			return ErrGone
-		}
-		c.settings = d.value
-		err := change()
-		c.Deletes = c.DeletionDate()
-		d.value = c.settings
-		return err
-	})
-	return err
+// keepSettings stores the settings, with the deletion date that the class is promised.
+func (c *class) keepSettings(ctx context.Context) error {
+	c.Deletes = c.DeletionDate()
+	return c.put(ctx, settingsName, c.settings)
 }
 
 // Create stores a new class.
-func (s Store) Create(ctx context.Context, r Request) (_ Created, err error) {
+func (s Store) Create(ctx context.Context, r Request) (Created, error) {
 	key := rand.Text()
 	c := &class{store: s, id: uuid.NewString(), settings: settings{KeyHash: hash(key), Created: s.Now().UnixMilli()}}
 	if err := c.describe(r.Name, r.TermEnds); err != nil {
@@ -164,11 +164,21 @@ func (s Store) Create(ctx context.Context, r Request) (_ Created, err error) {
 	if err := s.Space.SpaceForNew(); err != nil {
 		return Created{}, err
 	}
-	c.Code, err = s.Codes.NewCode(ctx, Owner(c.id))
-	if err != nil {
-		return Created{}, err
+	err := s.Journal.Update(ctx, Owner(c.id), c.create)
+	return Created{c.about(), key}, err
+}
+
+// create stores a new class with a new code. If a repeated transaction finds the class stored, it stays as it is.
+func (c *class) create(ctx context.Context) error {
+	_, err := read[settings](ctx, c, settingsName)
+	if !errors.Is(err, journal.ErrNothing) {
+		return err
 	}
-	return Created{c.about(), key}, put(ctx, c, settingsName, c.settings)
+	c.Code, err = c.store.Codes.NewCode(ctx, Owner(c.id))
+	if err != nil {
+		return err
+	}
+	return c.keepSettings(ctx)
 }
 
 // describe sets the name and the term.
@@ -190,42 +200,34 @@ func (c *class) describe(typed string, termEnds int64) error {
 
 // Change sets whichever of the name, the term, the deletion date and the way of joining the request has.
 func (s Store) Change(ctx context.Context, r Request) (Roster, error) {
-	return s.changeRoster(ctx, r, func(c *class) error {
-		return c.edit(ctx, func() error {
-			if r.Deletes != 0 && r.Deletes < c.DeletionDate() {
-				return errSooner
-			}
-			if err := c.describe(cmp.Or(r.Name, c.Name), cmp.Or(r.TermEnds, c.TermEnds)); err != nil {
-				return err
-			}
-			if r.Deletes > c.deletesMax() {
-				return errKeptLong
-			}
-			c.Deletes = max(c.Deletes, r.Deletes)
-			c.Open = cmp.Or(r.Open, c.Open)
-			return nil
-		})
+	return s.changeRoster(ctx, r, func(ctx context.Context, c *class) error {
+		if r.Deletes != 0 && r.Deletes < c.DeletionDate() {
+			return errSooner
+		}
+		if err := c.describe(cmp.Or(r.Name, c.Name), cmp.Or(r.TermEnds, c.TermEnds)); err != nil {
+			return err
+		}
+		if r.Deletes > c.deletesMax() {
+			return errKeptLong
+		}
+		c.Deletes = max(c.Deletes, r.Deletes)
+		c.Open = cmp.Or(r.Open, c.Open)
+		return c.keepSettings(ctx)
 	})
 }
 
-// NewCode replaces the code. A claim that a crash leaves behind opens nothing, because byCode compares it with the settings.
+// NewCode replaces the code.
 func (s Store) NewCode(ctx context.Context, r Request) (Roster, error) {
-	return s.changeRoster(ctx, r, func(c *class) error {
+	return s.changeRoster(ctx, r, func(ctx context.Context, c *class) (err error) {
 		old := c.Code
-		code, err := s.Codes.NewCode(ctx, Owner(c.id))
+		c.Code, err = s.Codes.NewCode(ctx, Owner(c.id))
+		if err == nil {
+			err = s.Codes.DropCode(ctx, old)
+		}
 		if err != nil {
 			return err
 		}
-		err = c.edit(ctx, func() error {
-			c.Code = code
-			return nil
-		})
-		if err != nil {
-			return err
-		}
-		if c.Live != "" {
-			s.Rooms.ShowCode(c.Live, code)
-		}
-		return s.Codes.DropCode(ctx, old)
+		c.tellMeeting(func(room string) { s.Rooms.ShowCode(room, c.Code) })
+		return c.keepSettings(ctx)
 	})
 }

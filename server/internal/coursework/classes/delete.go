@@ -4,109 +4,117 @@ import (
 	"context"
 	"errors"
 	"slices"
-
-	"quorumlab/server/internal/coursework/assignments"
 )
 
 // Remove deletes a student with all of their rows, work, grades and answers.
 func (s Store) Remove(ctx context.Context, r Request) (Roster, error) {
-	return s.changeRoster(ctx, r, func(c *class) error {
-		err := c.editMerges(ctx, func() error {
-			if c.merges.studentOf(r.Student) != r.Student { // an out-of-date page must not delete the student it was merged into
-				return errNoStudent
-			}
-			_, err := c.row(ctx, r.Student)
-			if errors.Is(err, errNoStudent) {
-				return errUnchanged
-			}
-			for _, row := range c.RowsOf(r.Student) {
-				delete(c.merges.Rows, row)
-				c.merges.Deleting = append(c.merges.Deleting, row)
-			}
-			return err
-		})
-		if err != nil {
-			return err
-		}
-		return c.finishRemovals(ctx)
-	})
+	return s.changeRoster(ctx, r, func(ctx context.Context, c *class) error { return c.remove(ctx, r.Student) })
 }
 
-// finishRemovals erases the rows that are being deleted. It can stop anywhere, and be repeated.
-func (c *class) finishRemovals(ctx context.Context) error {
-	rows := c.merges.Deleting
+// remove deletes students, or people who wait to join, and skips those who are deleted already. It belongs in [Store.update].
+func (c *class) remove(ctx context.Context, students ...string) error {
+	var rows []string
+	for _, student := range students {
+		if c.merges.studentOf(student) != student { // an out-of-date page must not delete the student it was merged into
+			return errNoStudent
+		}
+		if _, err := c.row(ctx, student); err == nil {
+			rows = append(rows, c.RowsOf(student)...)
+		} else if !errors.Is(err, errNoStudent) {
+			return err
+		}
+	}
+	c.onCommit(c.finishRemovals)
 	if len(rows) == 0 {
 		return nil
 	}
-	if err := c.eraseWork(ctx, rows); err != nil {
-		return err
-	}
-	if err := c.eraseAnswers(ctx, rows); err != nil {
-		return err
-	}
-	return c.editMerges(ctx, func() error {
-		c.merges.Deleting = slices.DeleteFunc(c.merges.Deleting, func(row string) bool { return slices.Contains(rows, row) })
-		return nil
-	})
+	return c.erase(ctx, rows)
 }
 
-func (c *class) eraseWork(ctx context.Context, rows []string) error {
-	homework, err := c.homeworkIDs(ctx)
+// erase deletes rows with all that the class has of them, and leaves the rooms to finishRemovals.
+func (c *class) erase(ctx context.Context, rows []string) error {
+	homework, errAssigned := c.homeworkIDs(ctx)
+	meetings, errHeld := c.meetingIDs(ctx)
+	if err := errors.Join(errAssigned, errHeld); err != nil {
+		return err
+	}
 	for _, row := range rows {
-		if err := c.delete(ctx, rowName(row), gradeName(row, "*")); err != nil {
+		if err := c.eraseRow(ctx, row, homework); err != nil {
 			return err
 		}
-		for _, id := range homework {
-			if err := c.assignments().Erase(ctx, id, row); err != nil {
+	}
+	for _, id := range meetings {
+		if err := c.eraseFromResults(ctx, id, rows); err != nil {
+			return err
+		}
+	}
+	if len(meetings) > 0 {
+		c.merges.InRooms = append(c.merges.InRooms, rows...)
+	}
+	return c.keepMerges(ctx)
+}
+
+// eraseRow leaves a marker, which keeps the row's key from joining again.
+func (c *class) eraseRow(ctx context.Context, row string, homework []string) error {
+	for _, id := range homework {
+		if err := c.store.Assignments.Erase(ctx, id, row); err != nil {
+			return err
+		}
+	}
+	c.rows = nil
+	delete(c.merges.Rows, row)
+	return c.store.Journal.Delete(ctx, Owner(c.id), rowName(row), gradeName(row, "*"))
+}
+
+// finishRemovals has the meetings' rooms forget the deleted rows. No transaction can include that, so the sweep repeats it after a crash.
+func (c *class) finishRemovals(ctx context.Context) error {
+	s, rows := c.store, slices.Concat(c.merges.InRooms, c.merges.Deleting)
+	if len(rows) == 0 {
+		return nil
+	}
+	meetings, err := c.meetingIDs(ctx)
+	if err != nil {
+		return err
+	}
+	for _, id := range meetings {
+		if err := ignore(s.Rooms.Forget(ctx, id, participantIDs(id, rows)), ErrRoomGone); err != nil {
+			return err
+		}
+	}
+	return s.update(ctx, c.id, s.stored(c.id), func(ctx context.Context, c *class) error {
+		if unerased := c.merges.Deleting; len(unerased) > 0 {
+			c.merges.Deleting = nil
+			if err := c.erase(ctx, unerased); err != nil {
 				return err
 			}
 		}
-	}
-	return err
-}
-
-func (c *class) eraseAnswers(ctx context.Context, rows []string) error {
-	meetings, err := c.meetings(ctx)
-	for _, m := range meetings {
-		err := ignore(c.store.Rooms.Forget(ctx, m.ID, participantIDs(m.ID, rows)), ErrRoomGone)
-		if err == nil && m.Ended != 0 {
-			err = c.eraseFromResults(ctx, m.ID)
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return err
+		c.merges.InRooms = slices.DeleteFunc(c.merges.InRooms, func(row string) bool { return slices.Contains(rows, row) })
+		return c.put(ctx, mergesName, c.merges)
+	})
 }
 
 // Delete deletes a class with its homework and its meetings' rooms.
 func (s Store) Delete(ctx context.Context, r Request) (done struct{}, _ error) {
-	c, err := s.taught(ctx, r)
-	if err != nil {
-		return done, err
-	}
-	return done, c.discard(ctx)
+	return done, s.update(ctx, r.ID, s.taught(r), func(ctx context.Context, c *class) error { return c.discard(ctx) })
 }
 
-// discard writes the marker first. Homework and rooms that a crash leaves behind open for nobody, and their own sweeps purge them.
+// discard belongs in [Store.update]. A room that a crash leaves behind opens for nobody, and its own sweep purges it.
 func (c *class) discard(ctx context.Context) error {
 	homework, errAssigned := c.homeworkIDs(ctx)
-	meetings, errHeld := c.meetings(ctx)
+	meetings, errHeld := c.meetingIDs(ctx)
 	if err := errors.Join(errAssigned, errHeld); err != nil {
 		return err
 	}
-	if err := c.delete(ctx, settingsName, ">"); err != nil {
-		return err
+	for _, id := range meetings {
+		c.onCommit(func(ctx context.Context) error { return c.store.Rooms.Remove(ctx, id) })
 	}
-	var failed error
-	if c.Code != "" {
-		failed = c.store.Codes.DropCode(ctx, c.Code)
+	for _, owner := range append(homework, Owner(c.id)) {
+		if err := c.store.Journal.Forget(ctx, owner, ">"); err != nil {
+			return err
+		}
 	}
-	for _, m := range meetings {
-		failed = errors.Join(failed, c.store.Rooms.Remove(ctx, m.ID))
+	if c.Code == "" { // its settings are lost
+		return nil
 	}
-	for _, id := range homework {
-		failed = errors.Join(failed, ignore(c.assignments().Discard(ctx, id), assignments.ErrGone))
-	}
-	return failed
+	return c.store.Codes.DropCode(ctx, c.Code)
 }

@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"quorumlab/server/internal/coursework/assignments"
+	"quorumlab/server/rooms/journal"
 )
 
 func gradeName(row, homework string) string { return "grade." + row + "." + homework }
@@ -34,11 +35,11 @@ func (r Review) releasedAt() int64 { return cmp.Or(r.Released, &Grade{}).At }
 
 func (c *class) review(ctx context.Context, homework, student string) (all review, _ error) {
 	for _, row := range c.RowsOf(student) {
-		d, err := read[review](ctx, c, gradeName(row, homework))
-		if err != nil {
+		stored, err := read[review](ctx, c, gradeName(row, homework))
+		if err := ignore(err, journal.ErrNothing); err != nil {
 			return review{}, err
 		}
-		all = all.with(d.value)
+		all = all.with(stored)
 	}
 	return all, nil
 }
@@ -63,25 +64,25 @@ func (c *class) reviews(ctx context.Context, homework string, members []assignme
 }
 
 // taughtHomework reads the request's class for the teacher, if the request's homework belongs to it.
-func (s Store) taughtHomework(ctx context.Context, r Request) (*class, error) {
-	c, err := s.taught(ctx, r)
-	if err == nil {
-		_, err = c.homework(ctx, r.Homework)
+func (s Store) taughtHomework(r Request) loader {
+	return func(ctx context.Context) (*class, error) {
+		c, err := s.taught(r)(ctx)
+		if err == nil {
+			_, err = c.homework(ctx, r.Homework)
+		}
+		return c, err
 	}
-	return c, err
 }
 
 // Reviews returns the comments and released grades of one assignment, by student.
 func (s Store) Reviews(ctx context.Context, r Request) (map[string]Review, error) {
-	c, err := s.taughtHomework(ctx, r)
-	if err != nil {
-		return nil, err
-	}
-	members, err := c.Members(ctx)
-	if err != nil {
-		return nil, err
-	}
-	return c.reviews(ctx, r.Homework, members)
+	return view(ctx, s, s.taughtHomework(r), func(c *class, ctx context.Context) (map[string]Review, error) {
+		members, err := c.Members(ctx)
+		if err != nil {
+			return nil, err
+		}
+		return c.reviews(ctx, r.Homework, members)
+	})
 }
 
 // graded returns what a student has handed in, and its review so far.
@@ -94,77 +95,60 @@ func (c *class) graded(ctx context.Context, homework, student string) (assignmen
 	return work.Student, before, errors.Join(errWork, errReview)
 }
 
-// editReview stores a row's review, and purges it again if the row was deleted meanwhile.
 func (c *class) editReview(ctx context.Context, homework, row string, edit func(*review)) error {
-	if err := c.store.Space.SpaceInReserve(documentMax); err != nil {
+	stored, err := read[review](ctx, c, gradeName(row, homework))
+	if err := cmp.Or(ignore(err, journal.ErrNothing), c.store.Space.SpaceInReserve(documentMax)); err != nil {
 		return err
 	}
-	_, err := update(ctx, c, gradeName(row, homework), func(d *document[review]) error {
-		edit(&d.value)
-		return nil
-	})
-	if err != nil {
-		return err
-	}
-	if _, err := c.row(ctx, row); !errors.Is(err, errNoStudent) {
-		return err
-	}
-	return c.forget(ctx, gradeName(row, homework))
+	edit(&stored)
+	return c.put(ctx, gradeName(row, homework), stored)
 }
 
 // Comment stores the comment for a student's next release.
 func (s Store) Comment(ctx context.Context, r Request) (done struct{}, _ error) {
-	c, err := s.taughtHomework(ctx, r)
-	if err != nil || utf8.RuneCountInString(r.Comment) > CommentMax {
-		return done, cmp.Or(err, errComment)
-	}
-	work, before, err := c.graded(ctx, r.Homework, r.Student)
-	if err != nil {
-		return done, err
-	}
-	row := cmp.Or(work.OnTime, work.Late, &assignments.Receipt{Row: r.Student}).Row
-	return done, c.editReview(ctx, r.Homework, row, func(stored *review) {
-		stored.Comment = r.Comment
-		stored.Commented = max(c.now(), before.Commented+1)
+	return done, s.update(ctx, r.ID, s.taughtHomework(r), func(ctx context.Context, c *class) error {
+		if utf8.RuneCountInString(r.Comment) > CommentMax {
+			return errComment
+		}
+		work, before, err := c.graded(ctx, r.Homework, r.Student)
+		if err != nil {
+			return err
+		}
+		row := cmp.Or(work.OnTime, work.Late, &assignments.Receipt{Row: r.Student}).Row
+		return c.editReview(ctx, r.Homework, row, func(stored *review) {
+			stored.Comment = r.Comment
+			stored.Commented = max(c.now(), before.Commented+1)
+		})
 	})
 }
 
 // Release shows grades and their comments to the students. If it refuses one, it releases none.
 func (s Store) Release(ctx context.Context, r Request) (done struct{}, _ error) {
-	c, err := s.taughtHomework(ctx, r)
-	if err != nil || len(r.Scores) > scoresMax {
-		return done, cmp.Or(err, errScores)
-	}
-	grades := map[string]*Grade{}
-	for student, score := range r.Scores {
-		row, grade, err := c.prepareGrade(ctx, r.Homework, student, score)
-		if err != nil {
-			return done, err
+	return done, s.update(ctx, r.ID, s.taughtHomework(r), func(ctx context.Context, c *class) error {
+		if len(r.Scores) > scoresMax {
+			return errScores
 		}
-		if grade != nil {
-			grades[row] = grade
+		for student, score := range r.Scores {
+			if err := c.release(ctx, r.Homework, student, score); err != nil {
+				return err
+			}
 		}
-	}
-	for row, grade := range grades {
-		if err := c.editReview(ctx, r.Homework, row, func(stored *review) { stored.Released = grade }); err != nil {
-			return done, err
-		}
-	}
-	return done, c.addNews(ctx)
+		return c.addNews(ctx)
+	})
 }
 
-// prepareGrade returns the grade to store and its row, or nil if the student has that grade already.
-func (c *class) prepareGrade(ctx context.Context, homework, student string, score Score) (row string, _ *Grade, _ error) {
+// release stores a student's grade, unless they have that grade already.
+func (c *class) release(ctx context.Context, homework, student string, score Score) error {
 	work, before, err := c.graded(ctx, homework, student)
 	submission := submissionWith(work, score.SHA256)
 	nothingToGrade := score.SHA256 == "" && cmp.Or(work.OnTime, work.Late) == nil
 	switch {
 	case err != nil:
-		return "", nil, err
+		return err
 	case score.Points < 0 || score.Points > score.Of:
-		return "", nil, errPoints
+		return errPoints
 	case submission == nil && !nothingToGrade:
-		return "", nil, errReplaced
+		return errReplaced
 	}
 	if len(score.Parts) == 0 {
 		score.Parts = nil // as it is read back
@@ -178,10 +162,9 @@ func (c *class) prepareGrade(ctx context.Context, homework, student string, scor
 	}
 	grade := &Grade{Score: score, At: before.releasedAt(), Comment: before.Comment}
 	if reflect.DeepEqual(grade, before.Released) {
-		return "", nil, nil
+		return nil
 	}
 	grade.At = max(c.now(), grade.At+1)
-	before.Released = grade
-	_, err = encode(before)
-	return cmp.Or(submission, &assignments.Receipt{Row: student}).Row, grade, err
+	row := cmp.Or(submission, &assignments.Receipt{Row: student}).Row
+	return c.editReview(ctx, homework, row, func(stored *review) { stored.Released = grade })
 }

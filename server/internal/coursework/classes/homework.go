@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"maps"
 	"slices"
 
 	"quorumlab/server/internal/coursework/assignments"
@@ -14,7 +13,7 @@ func homeworkName(id string) string { return "homework." + id }
 
 // Course is the [assignments.Courses] of this store.
 func (s Store) Course(ctx context.Context, id string) (assignments.Course, error) {
-	switch c, err := s.stored(ctx, id); {
+	switch c, err := s.stored(id)(ctx); {
 	case errors.Is(err, ErrGone):
 		return nil, assignments.ErrGone
 	case errors.Is(err, ErrDamaged):
@@ -38,10 +37,9 @@ func (c *class) assignments() assignments.Store {
 	return store
 }
 
-// homeworkIDs includes assignments that were deleted, or never stored because of a crash.
+// homeworkIDs includes damaged assignments. A lost homework document costs nothing, because its name says all.
 func (c *class) homeworkIDs(ctx context.Context) ([]string, error) {
-	all, err := readAll[struct{}](ctx, c, homeworkName("*"))
-	return slices.Sorted(maps.Keys(all)), err
+	return c.ids(ctx, homeworkName)
 }
 
 func (c *class) homework(ctx context.Context, id string) (Homework, error) {
@@ -72,33 +70,36 @@ func (c *class) allHomework(ctx context.Context) (all []Homework, _ error) {
 }
 
 // Assign adds homework, unless the class has the same work with the same deadline.
-func (s Store) Assign(ctx context.Context, r Request) (Homework, error) {
-	c, err := s.taught(ctx, r)
-	if err != nil {
-		return Homework{}, err
-	}
-	defer s.Locks.lock(c.id)()
+func (s Store) Assign(ctx context.Context, r Request) (h Homework, _ error) {
+	err := s.update(ctx, r.ID, s.taught(r), func(ctx context.Context, c *class) (err error) {
+		h, err = c.assign(ctx, r.Work, r.Due)
+		return err
+	})
+	return h, err
+}
+
+func (c *class) assign(ctx context.Context, work string, due int64) (Homework, error) {
 	all, err := c.allHomework(ctx)
-	if i := slices.IndexFunc(all, func(h Homework) bool { return h.Work == r.Work && h.Due == r.Due }); i >= 0 {
+	if i := slices.IndexFunc(all, func(h Homework) bool { return h.Work == work && h.Due == due }); i >= 0 {
 		return all[i], nil
 	}
 	if err != nil || len(all) >= HomeworkMax {
 		return Homework{}, cmp.Or(err, errHomework)
 	}
-	announce := func(id string) error { return put(ctx, c, homeworkName(id), struct{}{}) }
-	about, err := c.assignments().CreateHomework(ctx, c.id, r.Work, r.Due, announce)
+	about, err := c.assignments().CreateHomework(ctx, c.id, work, due)
+	if err == nil {
+		err = c.put(ctx, homeworkName(about.ID), struct{}{})
+	}
 	if err != nil {
 		return Homework{}, err
 	}
 	return asHomework(about), c.addNews(ctx)
 }
 
-// addNews makes the students' open pages fetch their homework again. If a crash comes first, they do so within a minute anyway.
+// addNews makes the students' open pages fetch their homework again.
 func (c *class) addNews(ctx context.Context) error {
-	return c.edit(ctx, func() error {
-		c.News++
-		return nil
-	})
+	c.News++
+	return c.keepSettings(ctx)
 }
 
 // DropHomework purges the grades of an assignment that has been deleted.
@@ -110,15 +111,14 @@ func (c *class) DropHomework(ctx context.Context, id string) error {
 }
 
 // Home returns a student's homework and released grades.
-func (s Store) Home(ctx context.Context, r Request) (home Home, _ error) {
-	c, err := s.current(ctx, r.ID)
-	if err != nil {
-		return home, err
-	}
-	home.Homework = []OwnHomework{}
-	home.Status, err = c.status(ctx, r.Key)
-	if err != nil || home.State != Admitted {
-		return home, err
+func (s Store) Home(ctx context.Context, r Request) (Home, error) {
+	return viewAsStudent(ctx, s, r, (*class).home)
+}
+
+func (c *class) home(ctx context.Context, status Status) (Home, error) {
+	home := Home{Status: status, Homework: []OwnHomework{}}
+	if home.State != Admitted {
+		return home, nil
 	}
 	all, err := c.allHomework(ctx)
 	for _, h := range all {

@@ -3,83 +3,97 @@ package classes
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"math/rand/v2"
 
 	"quorumlab/server/internal/coursework/assignments"
+	"quorumlab/server/rooms/journal"
 )
 
 // Join adds a row for a key, unless it has one. The caller looks up the class by the request's code, and sets its ID.
 func (s Store) Join(ctx context.Context, r Request) (Status, error) {
-	c, err := s.byCode(ctx, r.ID, r.Code)
+	_, _, err := s.settled(ctx, s.byCode(r.ID, r.Code)) // the end of the first meeting closes joining
 	name, errName := assignments.CleanName(r.Name)
 	if err := cmp.Or(err, errName, assignments.CheckNewKey(r.Key)); err != nil {
 		return Status{}, err
 	}
-	if _, err := c.settle(ctx); err != nil { // the end of the first meeting closes joining
-		return Status{}, err
+	var status Status
+	err = s.update(ctx, r.ID, s.byCode(r.ID, r.Code), func(ctx context.Context, c *class) error {
+		err := c.join(ctx, name, r.Key)
+		if err == nil {
+			status, err = c.status(ctx, r.Key)
+		}
+		return err
+	})
+	return status, err
+}
+
+func (c *class) join(ctx context.Context, name, key string) error {
+	id := c.rowOf(key)
+	_, err := read[row](ctx, c, rowName(id))
+	if errors.Is(err, journal.ErrDeleted) { // a deleted student's key stays locked out
+		return errStudentKey
 	}
-	joining := row{Name: name, Joined: c.now(), KeyHash: hash(r.Key), Digits: fmt.Sprintf("%04d", rand.N(10_000)), State: Waiting}
+	if !errors.Is(err, journal.ErrNothing) { // a repeated request
+		return err
+	}
+	joining := row{Name: name, Joined: c.now(), KeyHash: hash(key), Digits: newDigits(), State: Waiting}
 	if c.isOpen() {
 		joining.State = Admitted
 	}
-	if err := c.addRow(ctx, c.rowOf(r.Key), joining); err != nil {
-		return Status{}, err
-	}
-	return c.status(ctx, r.Key)
-}
-
-func (c *class) addRow(ctx context.Context, id string, joining row) error {
-	defer c.store.Locks.lock(c.id)()
-	_, err := update(ctx, c, rowName(id), func(d *document[row]) error {
-		if d.revision != 0 { // a repeated request, or a deleted student's key
-			return errUnchanged
-		}
-		d.value = joining
-		return cmp.Or(c.store.Space.SpaceForNew(), c.makePlace(ctx, joining.State))
-	})
-	return err
-}
-
-// makePlace returns why no row in that state can be added. While joining is open it reads no rows, until the class is nearly full.
-func (c *class) makePlace(ctx context.Context, state State) error {
-	rows, err := c.store.Journal.Count(ctx, Owner(c.id), rowName("*"))
-	surelyFits := state == Admitted && rows < StudentsMax
-	if err != nil || surelyFits {
+	if err := cmp.Or(c.store.Space.SpaceForNew(), c.hasPlaceFor(ctx, joining.State)); err != nil {
 		return err
 	}
-	all, err := c.roster(ctx)
+	return c.keepRow(ctx, id, joining)
+}
+
+func newDigits() string { return fmt.Sprintf("%04d", rand.N(10_000)) }
+
+// hasPlaceFor returns why no row in that state can be added. While joining is open it reads no rows, until the class is nearly full.
+func (c *class) hasPlaceFor(ctx context.Context, state State) error {
+	if state == Admitted {
+		names, err := c.names(ctx, rowName("*"))
+		if err != nil || len(names) < StudentsMax {
+			return err
+		}
+		return c.hasPlaces(ctx, 1)
+	}
+	ids, err := c.readRows(ctx)
 	waiting := 0
-	for _, request := range all.Requests {
-		if !request.Admitted {
+	for _, id := range ids {
+		if c.waits(id) {
 			waiting++
 		}
 	}
-	switch {
-	case err != nil:
-		return err
-	case state == Admitted && len(all.Students) >= StudentsMax:
-		return errStudents
-	case state == Waiting && waiting >= WaitingMax:
+	if waiting >= WaitingMax {
 		return errWaiting
-	case rows < rowsMax:
-		return nil
 	}
-	for id, r := range c.rows { // strangers must not use up the class's rows
-		if r.State == Refused {
-			return c.forget(ctx, rowName(id))
-		}
-	}
-	return errRows
+	return err
+}
+
+// waits reports whether a row of c.rows is waiting to be admitted.
+func (c *class) waits(id string) bool {
+	return c.rows[id].State == Waiting && c.merges.studentOf(id) == id
 }
 
 // Status tells a student whether they are admitted, and whether the class is meeting.
 func (s Store) Status(ctx context.Context, r Request) (Status, error) {
-	c, err := s.current(ctx, r.ID)
-	if err != nil {
-		return Status{}, err
+	return viewAsStudent(ctx, s, r, func(_ *class, _ context.Context, status Status) (Status, error) { return status, nil })
+}
+
+// viewAsStudent is like view, with the status of the request's key. If the class's meeting has ended, it records that first.
+func viewAsStudent[T any](ctx context.Context, s Store, r Request, read func(*class, context.Context, Status) (T, error)) (result T, _ error) {
+	if _, _, err := s.settled(ctx, s.current(r.ID)); err != nil {
+		return result, err
 	}
-	return c.status(ctx, r.Key)
+	return view(ctx, s, s.current(r.ID), func(c *class, ctx context.Context) (T, error) {
+		status, err := c.status(ctx, r.Key)
+		if err != nil {
+			return result, err
+		}
+		return read(c, ctx, status)
+	})
 }
 
 func (c *class) status(ctx context.Context, key string) (Status, error) {
@@ -91,8 +105,7 @@ func (c *class) status(ctx context.Context, key string) (Status, error) {
 	if status.State != Admitted {
 		return status, nil
 	}
-	_, err = c.settle(ctx)
 	status.Student = c.merges.studentOf(c.rowOf(key))
 	status.About = new(c.about())
-	return status, err
+	return status, nil
 }

@@ -6,10 +6,12 @@ import (
 	"errors"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/google/uuid"
 
 	"quorumlab/server/internal/coursework/assignments"
+	"quorumlab/server/rooms/journal"
 )
 
 // Rooms are the rooms in which classes meet. A method returns ErrRoomGone for one that is deleted, expired or damaged.
@@ -37,53 +39,86 @@ type Room struct {
 type meeting struct {
 	Meeting
 	Columns int `json:"columns,omitempty"` // how many were saved
+
+	lostColumn bool
 }
 
 func meetingName(id string) string { return "meeting." + id }
 
 // Start returns the teacher's seat in the meeting in progress. If there is none, it has open create a room for that seat, and sets isNew.
 func (s Store) Start(ctx context.Context, r Request, open func(Seat) error) (seat Seat, isNew bool, _ error) {
-	defer s.Locks.lock(r.ID)()
-	c, err := s.taught(ctx, r)
+	c, _, err := s.settled(ctx, s.taught(r))
 	if err != nil {
 		return seat, false, err
 	}
-	if _, err := c.settle(ctx); err != nil || c.Live != "" {
-		return c.teacherSeat(c.Live), false, err
+	if c.Live != "" {
+		return c.teacherSeat(c.Live), false, nil
 	}
-	held, err := c.meetings(ctx)
-	if err != nil || len(held) >= MeetingsMax {
-		return seat, false, cmp.Or(err, errMeetings)
+	if err := c.mayMeet(ctx); err != nil {
+		return seat, false, err
 	}
+	// Until the settings name the room, no student can enter it, and it expires like any other.
 	id := uuid.NewString()
 	if err := open(c.teacherSeat(id)); err != nil {
 		return seat, false, err
 	}
-	// Until the settings name it, the meeting is not listed and no student can enter it. Its room then expires like any other.
-	if err := put(ctx, c, meetingName(id), meeting{Meeting: Meeting{ID: id, Started: c.now(), Topics: []Topic{}}}); err != nil {
-		return seat, false, err
+	err = s.update(ctx, r.ID, s.taught(r), func(ctx context.Context, c *class) error {
+		err := c.begin(ctx, id)
+		seat = c.teacherSeat(c.Live)
+		return err
+	})
+	if err == nil && seat.Room != id {
+		err = s.Rooms.Remove(ctx, id)
 	}
-	err = c.edit(ctx, func() error {
-		c.Live = cmp.Or(c.Live, id) // another server may have been first
+	return seat, seat.Room == id, err
+}
+
+// begin makes a room the meeting in progress, unless another request was first.
+func (c *class) begin(ctx context.Context, id string) error {
+	if c.Live != "" {
+		return nil
+	}
+	if err := c.mayMeet(ctx); err != nil {
+		return err
+	}
+	if err := c.put(ctx, meetingName(id), meeting{Meeting: Meeting{ID: id, Started: c.now(), Topics: []Topic{}}}); err != nil {
+		return err
+	}
+	c.Live = id
+	return c.keepSettings(ctx)
+}
+
+func (c *class) mayMeet(ctx context.Context) error {
+	held, err := c.meetings(ctx)
+	if len(held) >= MeetingsMax {
+		return errMeetings
+	}
+	return err
+}
+
+// tellMeeting calls tell with the meeting in progress, if there is one, once the transaction has committed.
+func (c *class) tellMeeting(tell func(room string)) {
+	c.onCommit(func(context.Context) error {
+		if c.Live != "" {
+			tell(c.Live)
+		}
 		return nil
 	})
-	return c.teacherSeat(c.Live), c.Live == id, err
 }
 
 // Cover notes that the meeting of a teacher's seat has reached a topic.
 func (s Store) Cover(ctx context.Context, seat Seat, topic Topic) error {
 	topic = Topic{Plan: shorten(topic.Plan), Title: shorten(topic.Title)}
-	c := &class{store: s, id: seat.Class}
-	return c.editMeeting(ctx, seat.Room, func(m *meeting) error {
-		// A detour to the sandbox or the tables of a plan's system has that plan's title.
-		listed := slices.ContainsFunc(m.Topics, func(t Topic) bool {
-			return t == topic || topic.Plan == "" && t.Title == topic.Title
+	return s.update(ctx, seat.Class, s.stored(seat.Class), func(ctx context.Context, c *class) error {
+		return c.editMeeting(ctx, seat.Room, func(m *meeting) {
+			// A detour to the sandbox or the tables of a plan's system has that plan's title.
+			listed := slices.ContainsFunc(m.Topics, func(t Topic) bool {
+				return t == topic || topic.Plan == "" && t.Title == topic.Title
+			})
+			if !listed && len(m.Topics) < topicsMax {
+				m.Topics = append(m.Topics, topic)
+			}
 		})
-		if listed || len(m.Topics) == topicsMax {
-			return errUnchanged
-		}
-		m.Topics = append(m.Topics, topic)
-		return nil
 	})
 }
 
@@ -96,65 +131,62 @@ func shorten(title string) string {
 
 // Settle records the end of a class's meeting now, for the servers whose copy of its log is behind.
 func (s Store) Settle(ctx context.Context, id string) error {
-	c, err := s.stored(ctx, id)
-	if err == nil {
-		_, err = c.settle(ctx)
-	}
+	_, _, err := s.settled(ctx, s.stored(id))
 	return err
 }
 
-// settle returns the room of the meeting in progress. If that has ended, it records the end and clears c.Live.
-func (c *class) settle(ctx context.Context) (Room, error) {
-	for c.Live != "" {
-		room, err := c.store.Rooms.Inspect(ctx, c.Live)
-		if !room.Ended && !errors.Is(err, ErrRoomGone) {
-			return room, err
+// settled loads a class with the room of its meeting in progress. If that has ended, it records the end first. It asks the room, so it
+// can't be part of a transaction.
+func (s Store) settled(ctx context.Context, load loader) (*class, Room, error) {
+	for {
+		c, err := load(ctx)
+		if err != nil || c.Live == "" {
+			return c, Room{}, err
 		}
-		if err := c.recordEnd(ctx, c.Live, room); err != nil {
-			return Room{}, err
+		id := c.Live
+		room, err := s.Rooms.Inspect(ctx, id)
+		if !room.Ended && !errors.Is(err, ErrRoomGone) {
+			return c, room, err
+		}
+		err = s.update(ctx, c.id, load, func(ctx context.Context, c *class) error { return c.recordEnd(ctx, id, room) })
+		if err != nil {
+			return nil, Room{}, err
 		}
 	}
-	return Room{}, nil
 }
 
 // recordEnd stores who came to a meeting. One without students was a rehearsal: it is dropped, and doesn't close joining.
 func (c *class) recordEnd(ctx context.Context, id string, room Room) error {
+	if c.Live != id { // another request was first
+		return nil
+	}
 	rows, err := c.rowsByNumber(ctx, id, room)
 	if err != nil {
 		return err
 	}
-	wasRehearsal := room.Ended && len(room.Participants) == 1
-	if wasRehearsal {
+	if wasRehearsal := room.Ended && len(room.Participants) == 1; wasRehearsal {
 		err = c.forget(ctx, meetingName(id))
 	} else {
-		err = c.editMeeting(ctx, id, func(m *meeting) error {
-			if m.Ended != 0 {
-				return errUnchanged
-			}
-			m.Ended = c.now()
+		c.Open = cmp.Or(c.Open, new(false))
+		err = c.editMeeting(ctx, id, func(m *meeting) {
+			m.Ended, m.Present = c.now(), nil
 			for _, p := range slices.Sorted(maps.Keys(rows)) {
 				m.Present = append(m.Present, rows[p])
 			}
-			return nil
 		})
 	}
 	if err := ignore(err, errNoMeeting); err != nil {
 		return err
 	}
-	return c.edit(ctx, func() error {
-		if c.Live != id {
-			return errUnchanged
-		}
-		c.Live = ""
-		if !wasRehearsal {
-			c.Open = cmp.Or(c.Open, new(false))
-		}
-		return nil
-	})
+	c.Live = ""
+	return c.keepSettings(ctx)
 }
 
 // rowsByNumber returns the row of each of a room's participants that has one.
 func (c *class) rowsByNumber(ctx context.Context, id string, room Room) (map[int]string, error) {
+	if len(room.Participants) == 0 {
+		return nil, nil
+	}
 	numbers := map[string]int{}
 	for i, who := range room.Participants {
 		numbers[who] = i + 1
@@ -173,30 +205,39 @@ func (c *class) meeting(ctx context.Context, id string) (meeting, error) {
 	if !assignments.IsID(id) {
 		return meeting{}, errNoMeeting
 	}
-	d, err := read[meeting](ctx, c, meetingName(id))
-	if !d.found || !c.wasHeld(d.value) {
-		return meeting{}, cmp.Or(err, errNoMeeting)
+	m, err := read[meeting](ctx, c, meetingName(id))
+	if err != nil || !c.wasHeld(m) {
+		return meeting{}, cmp.Or(ignore(err, journal.ErrNothing), errNoMeeting)
 	}
-	return d.value, err
+	lost, err := c.lost(ctx, columnName(id, "*"))
+	m.lostColumn = len(lost) > 0
+	return m, err
 }
+
+// meetingIDs includes the meetings whose documents are lost.
+func (c *class) meetingIDs(ctx context.Context) ([]string, error) { return c.ids(ctx, meetingName) }
 
 // meetings lists the meetings, oldest first.
 func (c *class) meetings(ctx context.Context) ([]meeting, error) {
-	all, err := readAll[meeting](ctx, c, meetingName("*"))
+	all, errRead := readAll[meeting](ctx, c, meetingName("*"))
+	lost, errLost := c.lost(ctx, columnName("*", "*"))
+	for id, m := range all {
+		m.lostColumn = slices.ContainsFunc(lost, func(name string) bool { return strings.HasPrefix(name, columnName(id, "")) })
+		all[id] = m
+	}
 	maps.DeleteFunc(all, func(_ string, m meeting) bool { return !c.wasHeld(m) })
 	return slices.SortedFunc(maps.Values(all), func(a, b meeting) int {
 		return cmp.Or(cmp.Compare(a.Started, b.Started), cmp.Compare(a.ID, b.ID))
-	}), err
+	}), errors.Join(errRead, errLost)
 }
 
 func (c *class) wasHeld(m meeting) bool { return m.Ended != 0 || m.ID == c.Live }
 
-func (c *class) editMeeting(ctx context.Context, id string, edit func(*meeting) error) error {
-	_, err := update(ctx, c, meetingName(id), func(d *document[meeting]) error {
-		if !d.found {
-			return errNoMeeting
-		}
-		return edit(&d.value)
-	})
-	return err
+func (c *class) editMeeting(ctx context.Context, id string, edit func(*meeting)) error {
+	m, err := read[meeting](ctx, c, meetingName(id))
+	if err != nil {
+		return cmp.Or(ignore(err, journal.ErrNothing), errNoMeeting)
+	}
+	edit(&m)
+	return c.put(ctx, meetingName(id), m)
 }

@@ -11,7 +11,9 @@ const mergesName = "merges"
 type merges struct {
 	// Rows are the merged rows. Invariant: following Into never returns to a row, because only a student is merged, into another.
 	Rows map[string]merge `json:"rows,omitempty"`
-	// Deleting are rows that count as deleted, and whose data may not all be erased yet. Invariant: none is in a merge.
+	// InRooms are deleted rows that the meetings' rooms may not have forgotten yet.
+	InRooms []string `json:"inRooms,omitempty"`
+	// Deleting are rows that a release without transactions had begun to delete. They count as deleted, and none is in a merge.
 	Deleting []string `json:"deleting,omitempty"`
 }
 
@@ -48,28 +50,15 @@ func (m merges) isLost(id string) bool {
 	return false
 }
 
-// editMerges reads the merges into c again, calls change, and stores them. Keys that lose their place in the meeting are disconnected.
-func (c *class) editMerges(ctx context.Context, change func() error) error {
-	_, err := update(ctx, c, mergesName, func(d *document[merges]) error {
-		c.merges, c.rows = d.value, nil
-		if c.merges.Rows == nil {
-			c.merges.Rows = map[string]merge{}
-		}
-		err := change()
-		d.value = c.merges
-		return err
-	})
-	if err == nil && c.Live != "" {
-		c.store.Rooms.Recheck(c.Live)
-	}
-	return err
+// keepMerges stores the merges. Keys that lose their place in the meeting are disconnected.
+func (c *class) keepMerges(ctx context.Context) error {
+	c.tellMeeting(c.store.Rooms.Recheck)
+	return c.put(ctx, mergesName, c.merges)
 }
 
 // Merge makes a request or a student part of another student.
 func (s Store) Merge(ctx context.Context, r Request) (Roster, error) {
-	return s.changeRoster(ctx, r, func(c *class) error {
-		return c.editMerges(ctx, func() error { return c.merge(ctx, r) })
-	})
+	return s.changeRoster(ctx, r, func(ctx context.Context, c *class) error { return c.merge(ctx, r) })
 }
 
 func (c *class) merge(ctx context.Context, r Request) error {
@@ -84,7 +73,7 @@ func (c *class) merge(ctx context.Context, r Request) error {
 	case r.Student == r.Into:
 		return errSelfMerge
 	case student == r.Into:
-		return errUnchanged
+		return nil
 	case student != r.Student, from.State == Refused:
 		return errNoStudent
 	case len(into.Rows)+len(c.RowsOf(student)) > devicesMax:
@@ -94,23 +83,24 @@ func (c *class) merge(ctx context.Context, r Request) error {
 	if r.Lost {
 		m.Lost = into.Rows
 	}
+	if c.merges.Rows == nil {
+		c.merges.Rows = map[string]merge{}
+	}
 	c.merges.Rows[r.Student] = m
-	return nil
+	return c.keepMerges(ctx)
 }
 
 // Unmerge separates a row again, with any that had been merged into it.
 func (s Store) Unmerge(ctx context.Context, r Request) (Roster, error) {
-	return s.changeRoster(ctx, r, func(c *class) error {
-		return c.editMerges(ctx, func() error {
-			separated, err := c.row(ctx, r.Student)
-			if err != nil {
-				return err
-			}
-			delete(c.merges.Rows, r.Student)
-			if separated.State != Admitted {
-				return nil
-			}
-			return c.hasPlaces(ctx, 0)
-		})
+	return s.changeRoster(ctx, r, func(ctx context.Context, c *class) error {
+		separated, err := c.row(ctx, r.Student)
+		if err != nil {
+			return err
+		}
+		delete(c.merges.Rows, r.Student)
+		if err := c.keepMerges(ctx); err != nil || separated.State != Admitted {
+			return err
+		}
+		return c.hasPlaces(ctx, 0)
 	})
 }

@@ -14,18 +14,17 @@ import (
 
 // Overview returns the roster with a summary of each meeting and assignment.
 func (s Store) Overview(ctx context.Context, r Request) (Overview, error) {
-	c, err := s.taught(ctx, r)
+	_, live, err := s.settled(ctx, s.taught(r))
 	if err != nil {
 		return Overview{}, err
 	}
-	live, err := c.settle(ctx)
-	if err != nil {
-		return Overview{}, err
-	}
-	roster, errRoster := c.roster(ctx)
-	meetings, errHeld := c.meetingSummaries(ctx, live)
-	homework, errAssigned := c.homeworkSummaries(ctx)
-	return Overview{roster, meetings, homework, c.damage()}, errors.Join(errRoster, errHeld, errAssigned)
+	return view(ctx, s, s.taught(r), func(c *class, ctx context.Context) (Overview, error) {
+		roster, errRoster := c.roster(ctx)
+		meetings, errHeld := c.meetingSummaries(ctx, live)
+		homework, errAssigned := c.homeworkSummaries(ctx)
+		damage, errDamage := c.damage(ctx)
+		return Overview{roster, meetings, homework, damage}, errors.Join(errRoster, errHeld, errAssigned, errDamage)
+	})
 }
 
 func (c *class) meetingSummaries(ctx context.Context, live Room) ([]Meeting, error) {
@@ -45,7 +44,7 @@ func (c *class) meetingSummaries(ctx context.Context, live Room) ([]Meeting, err
 		}
 		slices.Sort(present)
 		m.Present = slices.Compact(present)
-		m.Saved = c.isSaved(m)
+		m.Saved = m.isSaved()
 		summaries = append(summaries, m.Meeting)
 	}
 	return summaries, errors.Join(errHeld, errRoster, errHere)
@@ -86,7 +85,7 @@ func (c *class) summarize(ctx context.Context, h Homework, members []assignments
 }
 
 // damage says what the store has lost. Each assignment reports its own submissions.
-func (c *class) damage() (losses []string) {
+func (c *class) damage(ctx context.Context) (losses []string, _ error) {
 	for _, kind := range []struct{ names, say string }{
 		{rowName("*"), "A student's name and key are lost. They need to join again."},
 		{mergesName, "The record of merged rows and lost phones is lost. Merge those rows again."},
@@ -94,9 +93,13 @@ func (c *class) damage() (losses []string) {
 		{columnName("*", "*"), "Some of a meeting's results are lost. The gradebook saves them again if its room still exists."},
 		{gradeName("*", "*"), "Some comments and released grades are lost. Release those grades again."},
 	} {
-		if c.store.Journal.Lost(Owner(c.id), kind.names) {
+		lost, err := c.lost(ctx, kind.names)
+		if err != nil {
+			return nil, err
+		}
+		if len(lost) > 0 {
 			losses = append(losses, kind.say)
 		}
 	}
-	return losses
+	return losses, nil
 }

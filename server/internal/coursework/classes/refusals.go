@@ -16,13 +16,13 @@ const (
 	HomeworkMax = 50
 	CommentMax  = 2000 // characters
 
-	rowsMax     = 1000      // with merged and deleted ones; the journal reads at most 1,023 documents at once
+	refusedMax  = 200       // rows that are remembered as refused
 	devicesMax  = 30        // rows of one student
 	columnsMax  = 200       // of one meeting
 	topicsMax   = 10        // that one meeting lists
 	titleMax    = 300       // characters of a topic or a headline
 	scoresMax   = 50        // in one request
-	documentMax = 124 << 10 // bytes; a NATS server may limit messages to 128 KiB
+	documentMax = 124 << 10 // bytes
 )
 
 func refusal(status int, code, format string, v ...any) error {
@@ -71,7 +71,6 @@ var (
 	errKeptLong = limit("The deletion date can be postponed by up to a year. Choose an earlier date, and extend it again later.")
 	errStudents = limit("This class has reached its limit of %d students. The teacher can delete or merge some.", StudentsMax)
 	errWaiting  = limit("%d people are already waiting to join. Ask your teacher to admit them, and try again.", WaitingMax)
-	errRows     = limit("This class has reached its limit of %d joins, including merged and deleted students. Tell your teacher.", rowsMax)
 	errDevices  = limit("One student can have at most %d merged rows. Ask them to use their private link.", devicesMax)
 	errMeetings = limit("This class has reached its limit of %d meetings. Create a new class to continue.", MeetingsMax)
 	errHomework = limit("This class has reached its limit of %d assignments. Delete one, or create a new class.", HomeworkMax)

@@ -7,7 +7,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"maps"
 	"slices"
 	"strconv"
 )
@@ -34,37 +33,22 @@ func (p packedColumn) unpack() (column Column, _ error) {
 }
 
 // isSaved is false again if the store loses a column, so that the teacher's page saves it again while the room lasts.
-func (c *class) isSaved(m meeting) bool {
-	return m.Saved && !c.store.Journal.Lost(Owner(c.id), columnName(m.ID, "*"))
-}
+func (m meeting) isSaved() bool { return m.Saved && !m.lostColumn }
 
-// taughtMeeting reads the request's class and meeting for the teacher.
-func (s Store) taughtMeeting(ctx context.Context, r Request) (*class, meeting, error) {
-	c, err := s.taught(ctx, r)
-	if err == nil {
-		_, err = c.settle(ctx)
-	}
+// taughtMeeting reads the request's class and meeting for the teacher, outside any transaction.
+func (s Store) taughtMeeting(ctx context.Context, r Request) (meeting, error) {
+	c, _, err := s.settled(ctx, s.taught(r))
 	if err != nil {
-		return nil, meeting{}, err
+		return meeting{}, err
 	}
-	m, err := c.meeting(ctx, r.Meeting)
-	return c, m, err
-}
-
-// participants returns the rows in a meeting's room, by participant number.
-func (c *class) participants(ctx context.Context, meeting string) (map[int]string, error) {
-	room, err := c.store.Rooms.Inspect(ctx, meeting)
-	if err != nil {
-		return nil, err
-	}
-	return c.rowsByNumber(ctx, meeting, room)
+	return c.meeting(ctx, r.Meeting)
 }
 
 // SaveColumn stores one column of a meeting that has ended.
 func (s Store) SaveColumn(ctx context.Context, r Request) (done struct{}, _ error) {
-	c, m, err := s.taughtMeeting(ctx, r)
+	m, err := s.taughtMeeting(ctx, r)
 	switch {
-	case err != nil, c.isSaved(m):
+	case err != nil, m.isSaved():
 		return done, err
 	case m.Ended == 0:
 		return done, errNotEnded
@@ -74,9 +58,17 @@ func (s Store) SaveColumn(ctx context.Context, r Request) (done struct{}, _ erro
 	if err := s.Rooms.End(ctx, m.ID); err != nil { // so that no participant is missing
 		return done, err
 	}
-	rows, err := c.participants(ctx, m.ID)
+	room, err := s.Rooms.Inspect(ctx, m.ID)
 	if err != nil {
 		return done, err
+	}
+	return done, s.update(ctx, r.ID, s.taught(r), func(ctx context.Context, c *class) error { return c.saveColumn(ctx, r, room) })
+}
+
+func (c *class) saveColumn(ctx context.Context, r Request, room Room) error {
+	rows, err := c.rowsByNumber(ctx, r.Meeting, room)
+	if err != nil {
+		return err
 	}
 	column := r.Column
 	column.Cells = map[string]Cell{}
@@ -86,33 +78,33 @@ func (s Store) SaveColumn(ctx context.Context, r Request) (done struct{}, _ erro
 		}
 	}
 	packed, err := pack(column)
-	if err := cmp.Or(err, s.Space.SpaceInReserve(len(packed))); err != nil {
-		return done, err
+	if err := cmp.Or(err, c.store.Space.SpaceInReserve(len(packed))); err != nil {
+		return err
 	}
-	return done, put(ctx, c, columnName(m.ID, strconv.Itoa(r.Index)), packed)
+	return c.put(ctx, columnName(r.Meeting, strconv.Itoa(r.Index)), packed)
 }
 
 // SaveMeeting notes that all of a meeting's columns are stored.
 func (s Store) SaveMeeting(ctx context.Context, r Request) (done struct{}, _ error) {
-	c, m, err := s.taughtMeeting(ctx, r)
-	switch {
-	case err != nil, m.Saved:
-		return done, err
-	case m.Ended == 0:
-		return done, errNotEnded
-	case r.Columns < 0 || r.Columns > columnsMax:
-		return done, errColumns
-	}
-	columns, err := c.columns(ctx, m.ID, r.Columns)
-	if err != nil || len(columns) < r.Columns {
-		return done, cmp.Or(err, errUnsaved)
-	}
-	if err := c.eraseFromResults(ctx, m.ID); err != nil { // a student may have been deleted while a column was in flight
+	if _, err := s.taughtMeeting(ctx, r); err != nil {
 		return done, err
 	}
-	return done, c.editMeeting(ctx, m.ID, func(m *meeting) error {
+	return done, s.update(ctx, r.ID, s.taught(r), func(ctx context.Context, c *class) error {
+		m, err := c.meeting(ctx, r.Meeting)
+		switch {
+		case err != nil, m.Saved:
+			return err
+		case m.Ended == 0:
+			return errNotEnded
+		case r.Columns < 0 || r.Columns > columnsMax:
+			return errColumns
+		}
+		columns, err := c.columns(ctx, m.ID, r.Columns)
+		if err != nil || len(columns) < r.Columns {
+			return cmp.Or(err, errUnsaved)
+		}
 		m.Saved, m.Columns, m.Headline = true, r.Columns, shorten(r.Headline)
-		return nil
+		return c.put(ctx, meetingName(m.ID), m)
 	})
 }
 
@@ -132,29 +124,29 @@ func (c *class) columns(ctx context.Context, meeting string, n int) ([]Column, e
 
 // Results returns a meeting's results by student.
 func (s Store) Results(ctx context.Context, r Request) (Results, error) {
-	c, m, err := s.taughtMeeting(ctx, r)
-	if err != nil {
+	m, err := s.taughtMeeting(ctx, r)
+	var room Room
+	if err == nil && (!m.isSaved() || r.Participants) {
+		room, err = s.Rooms.Inspect(ctx, m.ID)
+	}
+	if err := ignore(err, ErrRoomGone); err != nil {
 		return Results{}, err
 	}
-	students, errRoster := c.studentsByRow(ctx)
-	columns, errRead := c.columns(ctx, m.ID, m.Columns)
-	if err := errors.Join(errRoster, errRead); err != nil {
-		return Results{}, err
-	}
-	for i, column := range columns {
-		columns[i].Cells = m.byStudent(column.Cells, students)
-	}
-	all := Results{Columns: columns, Participants: map[int]string{}}
-	if c.isSaved(m) && !r.Participants {
-		return all, nil
-	}
-	rows, err := c.participants(ctx, m.ID)
-	for p, row := range rows {
-		if students[row] != "" {
-			all.Participants[p] = students[row]
+	return view(ctx, s, s.taught(r), func(c *class, ctx context.Context) (Results, error) {
+		students, errRoster := c.studentsByRow(ctx)
+		columns, errRead := c.columns(ctx, m.ID, m.Columns)
+		rows, errRows := c.rowsByNumber(ctx, m.ID, room)
+		for i, column := range columns {
+			columns[i].Cells = m.byStudent(column.Cells, students)
 		}
-	}
-	return all, ignore(err, ErrRoomGone)
+		all := Results{Columns: columns, Participants: map[int]string{}}
+		for p, row := range rows {
+			if students[row] != "" {
+				all.Participants[p] = students[row]
+			}
+		}
+		return all, errors.Join(errRoster, errRead, errRows)
+	})
 }
 
 // byStudent gives each student one cell. If they answered on two devices before a merge, the one that entered first counts.
@@ -168,34 +160,34 @@ func (m meeting) byStudent(cells map[string]Cell, students map[string]string) ma
 	return chosen
 }
 
-// eraseFromResults removes the rows that no longer exist from the attendance and the columns of a meeting that has ended.
-func (c *class) eraseFromResults(ctx context.Context, id string) error {
-	_, errRoster := c.readRows(ctx)
-	stored, errRead := readAll[packedColumn](ctx, c, columnName(id, "*"))
-	if err := errors.Join(errRoster, errRead); err != nil {
+// eraseFromResults removes rows from a meeting's columns and attendance.
+func (c *class) eraseFromResults(ctx context.Context, id string, rows []string) error {
+	stored, err := readAll[packedColumn](ctx, c, columnName(id, "*"))
+	if err != nil {
 		return err
 	}
-	isDeleted := func(row string) bool { return c.rows[row].State == "" }
-	for index := range stored {
-		_, err := update(ctx, c, columnName(id, index), func(d *document[packedColumn]) error {
-			column, err := d.value.unpack()
-			cells := len(column.Cells)
-			maps.DeleteFunc(column.Cells, func(row string, _ Cell) bool { return isDeleted(row) })
-			if err != nil || len(column.Cells) == cells {
-				return cmp.Or(err, errUnchanged)
-			}
-			d.value, err = pack(column)
-			return err
-		})
-		if err != nil {
+	for index, packed := range stored {
+		if err := c.eraseFromColumn(ctx, columnName(id, index), packed, rows); err != nil {
 			return err
 		}
 	}
-	return c.editMeeting(ctx, id, func(m *meeting) error {
-		if !slices.ContainsFunc(m.Present, isDeleted) {
-			return errUnchanged
-		}
-		m.Present = slices.DeleteFunc(m.Present, isDeleted)
-		return nil
-	})
+	return ignore(c.editMeeting(ctx, id, func(m *meeting) {
+		m.Present = slices.DeleteFunc(m.Present, func(row string) bool { return slices.Contains(rows, row) })
+	}), errNoMeeting)
+}
+
+func (c *class) eraseFromColumn(ctx context.Context, name string, packed packedColumn, rows []string) error {
+	column, err := packed.unpack()
+	cells := len(column.Cells)
+	for _, row := range rows {
+		delete(column.Cells, row)
+	}
+	if err != nil || len(column.Cells) == cells {
+		return err
+	}
+	packed, err = pack(column)
+	if err != nil {
+		return err
+	}
+	return c.put(ctx, name, packed)
 }

@@ -2,28 +2,29 @@ package classes
 
 import (
 	"context"
+	"slices"
 
 	"quorumlab/server/internal/coursework/assignments"
 )
 
 // Roster lists the students, and those whom the teacher has to decide about.
 func (s Store) Roster(ctx context.Context, r Request) (Roster, error) {
-	return s.changeRoster(ctx, r, func(*class) error { return nil })
+	if _, _, err := s.settled(ctx, s.taught(r)); err != nil {
+		return Roster{}, err
+	}
+	return view(ctx, s, s.taught(r), (*class).roster)
 }
 
-// changeRoster does something as the teacher, and returns the roster afterward.
-func (s Store) changeRoster(ctx context.Context, r Request, change func(*class) error) (Roster, error) {
-	c, err := s.taught(ctx, r)
+// changeRoster does something as the teacher, in one transaction, and returns the roster afterward.
+func (s Store) changeRoster(ctx context.Context, r Request, change func(context.Context, *class) error) (Roster, error) {
+	_, _, err := s.settled(ctx, s.taught(r))
 	if err == nil {
-		_, err = c.settle(ctx)
-	}
-	if err == nil {
-		err = change(c)
+		err = s.update(ctx, r.ID, s.taught(r), change)
 	}
 	if err != nil {
 		return Roster{}, err
 	}
-	return c.roster(ctx)
+	return view(ctx, s, s.taught(r), (*class).roster)
 }
 
 func (c *class) roster(ctx context.Context) (Roster, error) {
@@ -49,7 +50,7 @@ func (c *class) roster(ctx context.Context) (Roster, error) {
 	}
 	for _, id := range ids {
 		r, namesake := c.rows[id], first[skeleton(id)]
-		waits := r.State == Waiting && c.merges.studentOf(id) == id
+		waits := c.waits(id)
 		mayBeDuplicate := c.isStudent(id, r) && !r.Checked && namesake != id
 		if waits || mayBeDuplicate {
 			all.Requests = append(all.Requests, JoinRequest{Row: listed(id), Digits: r.Digits, Namesake: namesake, Admitted: !waits})
@@ -69,8 +70,7 @@ func (c *class) hasPlaces(ctx context.Context, more int) error {
 
 // Admit makes a row a student of its own.
 func (s Store) Admit(ctx context.Context, r Request) (Roster, error) {
-	return s.changeRoster(ctx, r, func(c *class) error {
-		defer s.Locks.lock(c.id)()
+	return s.changeRoster(ctx, r, func(ctx context.Context, c *class) error {
 		return c.editRow(ctx, r.Student, func(asking *row) error {
 			wasAdmitted := asking.State == Admitted
 			asking.State, asking.Checked = Admitted, true
@@ -84,7 +84,10 @@ func (s Store) Admit(ctx context.Context, r Request) (Roster, error) {
 
 // Refuse turns down someone who is waiting.
 func (s Store) Refuse(ctx context.Context, r Request) (Roster, error) {
-	return s.changeRoster(ctx, r, func(c *class) error {
+	return s.changeRoster(ctx, r, func(ctx context.Context, c *class) error {
+		if err := c.dropOldRefusals(ctx); err != nil {
+			return err
+		}
 		return c.editRow(ctx, r.Student, func(asking *row) error {
 			if asking.State == Admitted || c.merges.studentOf(r.Student) != r.Student {
 				return errNotWaiting
@@ -95,9 +98,22 @@ func (s Store) Refuse(ctx context.Context, r Request) (Roster, error) {
 	})
 }
 
+// dropOldRefusals deletes the refused rows but for the newest refusedMax, so that strangers can't make the roster slow.
+func (c *class) dropOldRefusals(ctx context.Context) error {
+	ids, err := c.readRows(ctx)
+	refused := slices.DeleteFunc(slices.Clone(ids), func(id string) bool { return c.rows[id].State != Refused })
+	for _, id := range refused[:max(0, len(refused)-refusedMax)] {
+		c.rows = nil
+		if err := c.forget(ctx, rowName(id)); err != nil {
+			return err
+		}
+	}
+	return err
+}
+
 // Rename changes a student's name. Rooms that they have already entered keep the old one.
 func (s Store) Rename(ctx context.Context, r Request) (Roster, error) {
-	return s.changeRoster(ctx, r, func(c *class) error {
+	return s.changeRoster(ctx, r, func(ctx context.Context, c *class) error {
 		return c.editRow(ctx, r.Student, func(student *row) (err error) {
 			student.Name, err = assignments.CleanName(r.Name)
 			return err

@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"context"
 	"encoding/hex"
+	"errors"
 	"maps"
 	"regexp"
 	"slices"
 
 	"quorumlab/server/internal/coursework/assignments"
+	"quorumlab/server/rooms/journal"
 )
 
 // A row is the document of a name that was entered on one device.
@@ -35,35 +37,46 @@ func (c *class) row(ctx context.Context, id string) (row, error) {
 	if !rowID.MatchString(id) || slices.Contains(c.merges.Deleting, id) {
 		return row{}, errNoStudent
 	}
-	d, err := read[row](ctx, c, rowName(id))
-	if err == nil && !d.found {
+	r, err := read[row](ctx, c, rowName(id))
+	if errors.Is(err, journal.ErrNothing) {
 		err = errNoStudent
 	}
-	return d.value, err
+	return r, err
 }
 
 // readRows sets c.rows, and returns their IDs in the order in which they joined.
-func (c *class) readRows(ctx context.Context) (ids []string, err error) {
-	c.rows, err = readAll[row](ctx, c, rowName("*"))
-	for _, id := range c.merges.Deleting {
-		delete(c.rows, id)
+func (c *class) readRows(ctx context.Context) ([]string, error) {
+	if c.rows != nil {
+		return c.order, nil
 	}
-	return slices.SortedFunc(maps.Keys(c.rows), func(a, b string) int {
-		return cmp.Or(cmp.Compare(c.rows[a].Joined, c.rows[b].Joined), cmp.Compare(a, b))
-	}), err
+	rows, err := readAll[row](ctx, c, rowName("*"))
+	if err != nil {
+		return nil, err
+	}
+	for _, id := range c.merges.Deleting {
+		delete(rows, id)
+	}
+	c.rows = rows
+	c.order = slices.SortedFunc(maps.Keys(rows), func(a, b string) int {
+		return cmp.Or(cmp.Compare(rows[a].Joined, rows[b].Joined), cmp.Compare(a, b))
+	})
+	return c.order, nil
+}
+
+func (c *class) keepRow(ctx context.Context, id string, r row) error {
+	c.rows = nil
+	return c.put(ctx, rowName(id), r)
 }
 
 func (c *class) editRow(ctx context.Context, id string, edit func(*row) error) error {
-	if _, err := c.row(ctx, id); err != nil {
+	r, err := c.row(ctx, id)
+	if err == nil {
+		err = edit(&r)
+	}
+	if err != nil {
 		return err
 	}
-	_, err := update(ctx, c, rowName(id), func(d *document[row]) error {
-		if !d.found {
-			return errNoStudent
-		}
-		return edit(&d.value)
-	})
-	return err
+	return c.keepRow(ctx, id, r)
 }
 
 // identify returns the row of a student's key, and that of their student.

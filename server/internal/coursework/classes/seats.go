@@ -40,7 +40,7 @@ func (c *class) teacherSeat(room string) Seat {
 
 // Enter returns a member's seat. All of a student's devices get the one that was taken first, so that they answer only once.
 func (s Store) Enter(ctx context.Context, r Request) (Seat, error) {
-	c, err := s.current(ctx, r.ID)
+	c, room, err := s.settled(ctx, s.current(r.ID))
 	if err != nil {
 		return Seat{}, err
 	}
@@ -48,10 +48,6 @@ func (s Store) Enter(ctx context.Context, r Request) (Seat, error) {
 		return c.enterAsTeacher(ctx, r.Meeting)
 	}
 	m, own, err := c.MemberWith(ctx, r.Key)
-	if err != nil {
-		return Seat{}, err
-	}
-	room, err := c.settle(ctx)
 	if err != nil || c.Live == "" {
 		return Seat{}, cmp.Or(err, errNotLive)
 	}
@@ -66,12 +62,11 @@ func (s Store) Enter(ctx context.Context, r Request) (Seat, error) {
 }
 
 func (c *class) enterAsTeacher(ctx context.Context, id string) (Seat, error) {
-	_, err := c.settle(ctx)
 	id = cmp.Or(id, c.Live)
-	if err != nil || id == "" {
-		return Seat{}, cmp.Or(err, errNotLive)
+	if id == "" {
+		return Seat{}, errNotLive
 	}
-	_, err = c.meeting(ctx, id)
+	_, err := c.meeting(ctx, id)
 	return c.teacherSeat(id), err
 }
 
@@ -97,7 +92,7 @@ type Gate struct{ class *class }
 
 // Gate returns the gate of a class. For many passes, it reads all rows at once.
 func (s Store) Gate(ctx context.Context, id string, many bool) (Gate, error) {
-	c, err := s.current(ctx, id)
+	c, err := s.current(id)(ctx)
 	if err == nil && many {
 		_, err = c.readRows(ctx)
 	}
