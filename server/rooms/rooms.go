@@ -59,6 +59,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/server/internal/coursework/assignments"
+	"quorumlab/server/internal/storage/importer"
 	"quorumlab/server/internal/storage/retention"
 	"quorumlab/server/rooms/journal"
 	"quorumlab/server/rooms/wire"
@@ -184,6 +185,12 @@ func (h *Rooms) openJournal(acceptLoss bool) error {
 	config := h.Journal
 	config.AcceptLoss = acceptLoss
 	j, err := journal.Open(h.ctx, config)
+	if err == nil {
+		if err = importer.Upgrade(h.ctx, j); err != nil {
+			j.Close() // its directory is ours to open again
+			j = nil
+		}
+	}
 	if err == nil {
 		j.Hear(h.hear)
 		if _, err := h.keepEngines(j, time.Now()); err != nil && h.ctx.Err() == nil { // before a room needs them

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"quorumlab/server/internal/storage/admin"
+	"quorumlab/server/internal/storage/importer"
 	"quorumlab/server/internal/storage/retention"
 	"quorumlab/server/rooms/journal"
 )
@@ -65,7 +66,8 @@ func (h *Rooms) sweepAll() error {
 		return err
 	}
 	now := h.now()
-	return errors.Join(h.sweepClasses(now, up), h.sweepAssignments(now, up), h.sweep(now, up), h.journal.DropOnceCodes(h.ctx, time.Hour))
+	return errors.Join(h.sweepClasses(now, up), h.sweepAssignments(now, up), h.sweep(now, up), h.journal.DropOnceCodes(h.ctx, time.Hour),
+		importer.Sweep(h.ctx, h.journal, up))
 }
 
 // sweepAssignments hides, restores and purges assignments.

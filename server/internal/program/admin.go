@@ -9,6 +9,7 @@ import (
 
 	"quorumlab/server/cli"
 	"quorumlab/server/internal/storage/admin"
+	"quorumlab/server/internal/storage/importer"
 	"quorumlab/server/rooms/journal"
 )
 
@@ -18,9 +19,13 @@ type adminOptions struct {
 	verb    string
 	args    []string
 	request admin.Request
+
+	// Only for import.
+	database string
+	cluster  importer.Cluster
 }
 
-const adminVerbs = "list, delete, extend, teacher-link, verify, repair or backup"
+const adminVerbs = "list, delete, extend, teacher-link, verify, repair, backup or import"
 
 // admin defines the command that manages what a server stores.
 func (m *Main) admin() (*flag.FlagSet, cli.Action) {
@@ -29,6 +34,7 @@ func (m *Main) admin() (*flag.FlagSet, cli.Action) {
 	flags.StringVar(&o.data, "data", "", "DIR")
 	flags.Func("until", "", o.setUntil)
 	flags.BoolVar(&o.request.AcceptLoss, "accept-loss", false, "")
+	o.importFlags(flags)
 	return flags, func(ctx context.Context, args []string) int {
 		if len(args) == 0 {
 			return m.Usage("admin", "expected %s", adminVerbs)
@@ -56,7 +62,7 @@ func (o *adminOptions) setUntil(text string) error {
 
 func (o *adminOptions) check() error {
 	switch o.verb {
-	case "list", "verify", "repair":
+	case "list", "verify", "repair", "import":
 		if len(o.args) > 0 {
 			return fmt.Errorf("unexpected argument %q", o.args[0])
 		}
@@ -76,14 +82,17 @@ func (o *adminOptions) check() error {
 		return errors.New("extend needs --until YYYY-MM-DD")
 	case o.verb != "extend" && dated:
 		return errors.New("--until applies only to `admin extend`")
-	case o.verb != "repair" && o.request.AcceptLoss:
-		return errors.New("--accept-loss applies only to `admin repair`")
+	case o.verb != "repair" && o.verb != "import" && o.request.AcceptLoss:
+		return errors.New("--accept-loss applies only to `admin repair` and `admin import`")
 	}
-	return nil
+	return o.checkImport()
 }
 
 // administer asks the data directory's server. Without one it only reads, so that no file gets the wrong owner.
 func (m *Main) administer(ctx context.Context, o adminOptions) error {
+	if o.verb == "import" {
+		return m.importData(ctx, o)
+	}
 	dir, err := dataDir(o.data)
 	if err != nil {
 		return err
@@ -99,14 +108,20 @@ func (m *Main) administer(ctx context.Context, o adminOptions) error {
 	if o.verb != "verify" {
 		return noServer
 	}
-	faults, err := journal.VerifyDir(dir)
+	if damage, found, err := importer.Verify(ctx, dir); found {
+		if err != nil {
+			return err
+		}
+		return printOldFileFaults(m.Stdout, damage)
+	}
+	report, err := journal.VerifyDir(ctx, dir)
 	if errors.Is(err, journal.ErrUnusable) {
 		return err
 	}
 	if err != nil {
 		return errors.Join(err, noServer)
 	}
-	return printFileFaults(m.Stdout, faults)
+	return printFileFaults(m.Stdout, report.Damage)
 }
 
 func (m *Main) askServer(ctx context.Context, access admin.Access, o adminOptions) error {

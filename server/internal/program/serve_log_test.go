@@ -9,12 +9,13 @@ import (
 	"testing"
 )
 
-// logOf starts a server process, requests a page and a room, stops the server and returns its standard error.
+// logOf starts a server process, requests a page, a health check and a room, stops the server and returns its standard error.
 func logOf(t *testing.T, flags ...string) string {
 	t.Helper()
 	p := launch(t, flags...)
 	get(t, p.site+"/about")
-	r, err := http.Post(p.site+"/rooms/code", "application/json", strings.NewReader(`{"code":"KHD472M"}`)) // waits for NATS to start
+	get(t, p.site+"/healthz")
+	r, err := http.Post(p.site+"/rooms/code", "application/json", strings.NewReader(`{"code":"KHD472M"}`)) // waits for the store to open
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -35,19 +36,19 @@ func TestTheDefaultLogIsTextAtInfoLevel(t *testing.T) {
 	}
 }
 
-func TestAJSONDebugLogIncludesRequestsAndNATS(t *testing.T) {
+func TestAJSONDebugLogIncludesRequestsAndHealthChecks(t *testing.T) {
 	log := logOf(t, "--log-level", "debug", "--log-format", "json")
-	var request, nats bool
+	var request, check bool
 	for line := range strings.Lines(log) {
 		var record struct{ Level, Msg, Path string }
 		if err := json.Unmarshal([]byte(line), &record); err != nil {
 			t.Errorf("%v: %s", err, line)
 		}
 		request = request || record.Level == "INFO" && record.Msg == "request" && record.Path == "/about"
-		nats = nats || record.Level == "DEBUG" && strings.HasPrefix(record.Msg, "nats: ")
+		check = check || record.Level == "DEBUG" && record.Path == "/healthz"
 	}
-	if !request || !nats {
-		t.Errorf("request logged: %t, NATS logged: %t\n%s", request, nats, log)
+	if !request || !check {
+		t.Errorf("request logged: %t, health check logged: %t\n%s", request, check, log)
 	}
 }
 

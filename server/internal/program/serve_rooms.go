@@ -2,6 +2,7 @@ package program
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"flag"
 	"fmt"
@@ -18,6 +19,7 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/server/assets"
 	"quorumlab/server/internal/storage/admin"
+	"quorumlab/server/internal/storage/importer"
 	"quorumlab/server/rooms"
 	"quorumlab/server/rooms/journal"
 )
@@ -31,6 +33,7 @@ type roomOptions struct {
 	proxies []netip.Prefix
 
 	keepWork time.Duration // 0 for the default
+	natsFlag string        // the first of the flags that earlier releases had for NATS, if any is given
 
 	adminSecret      string // not a flag
 	dropUnusedBuilds bool   // not a flag: it is set for a live site
@@ -38,12 +41,13 @@ type roomOptions struct {
 
 func (o *roomOptions) flags(f *flag.FlagSet) {
 	f.StringVar(&o.data, "data", "", "DIR")
-	f.StringVar(&o.logs.URL, "nats", "", "")
-	f.StringVar(&o.logs.Creds, "nats-creds", "", "FILE")
-	f.StringVar(&o.logs.CA, "nats-ca", "", "FILE")
-	f.StringVar(&o.logs.Cert, "nats-cert", "", "FILE")
-	f.StringVar(&o.logs.Key, "nats-key", "", "FILE")
-	f.IntVar(&o.logs.Replicas, "replicas", 1, "1|3|5")
+	f.StringVar(&o.logs.URL, "database", "", "")
+	for _, name := range []string{"nats", "nats-creds", "nats-ca", "nats-cert", "nats-key", "replicas"} {
+		f.Func(name, "", func(string) error { // an error here would print the value, which can have a password
+			o.natsFlag = cmp.Or(o.natsFlag, name)
+			return nil
+		})
+	}
 	f.StringVar(&o.openKey, "open-key", "", "")
 	f.DurationVar(&o.keep, "keep", rooms.KeepUsual, "")
 	f.Func("keep-work", "", o.setKeepWork)
@@ -81,19 +85,25 @@ func (o *roomOptions) check() error {
 	switch {
 	case o.keep < time.Hour:
 		return fmt.Errorf("--keep %v: expected a duration of 1h or more", o.keep)
-	case o.logs.Replicas != 1 && o.logs.Replicas != 3 && o.logs.Replicas != 5:
-		return fmt.Errorf("--replicas %d: expected 1, 3 or 5", o.logs.Replicas)
-	case o.logs.URL == "" && (o.logs.Replicas > 1 || o.logs.Creds+o.logs.CA+o.logs.Cert+o.logs.Key != ""):
-		return errors.New("--replicas, --nats-creds, --nats-ca, --nats-cert and --nats-key require --nats URL")
-	case (o.logs.Cert == "") != (o.logs.Key == ""):
-		return errors.New("--nats-cert and --nats-key must be used together")
+	case o.natsFlag != "":
+		return fmt.Errorf("--%s: this release stores its data in SQLite or PostgreSQL, and not in NATS. Stop every Quorumlab server, "+
+			"copy the cluster with `quorumlab admin import --nats URL --database URL`, and then serve with --database URL. "+
+			"For one server, use --data DIR in both commands instead. See `quorumlab help admin`", o.natsFlag)
+	}
+	return checkDatabase(o.logs.URL)
+}
+
+// checkDatabase checks the form of a --database value, which may be empty. It never repeats it, because it can have a password.
+func checkDatabase(url string) error {
+	if url != "" && !strings.HasPrefix(url, "postgres://") && !strings.HasPrefix(url, "postgresql://") {
+		return errors.New("--database: expected a PostgreSQL URL, such as postgres://quorumlab@db.example/quorumlab")
 	}
 	return nil
 }
 
 // open starts the room service, and logs the data directory if storage is local.
 func (o *roomOptions) open(files *assets.Assets, protocol func(string) *engine.Protocol, shareModule func(names []string) bool, url string, log *slog.Logger) (*rooms.Rooms, error) {
-	o.logs.Log = log
+	o.logs.Log, o.logs.Dir = log, o.data
 	if o.logs.URL == "" {
 		dir, err := prepareData(o.data)
 		if err != nil {
@@ -101,12 +111,30 @@ func (o *roomOptions) open(files *assets.Assets, protocol func(string) *engine.P
 		}
 		o.logs.Dir = dir
 		log.Info("storing rooms", slog.String("data", dir))
+	} else if err := o.checkImported(); err != nil {
+		return nil, err
 	}
 	return rooms.New(rooms.Config{
 		Journal: o.logs, Protocol: protocol, Together: shareModule, Engines: files, Unpack: rooms.Unpacking(assets.Unpack), URL: url, Log: log,
 		Proxies: o.proxies, OpenKey: o.openKey, Keep: o.keep, DropUnusedBuilds: o.dropUnusedBuilds,
 		KeepWork: o.keepWork, AdminSecret: o.adminSecret,
 	}), nil
+}
+
+// checkImported keeps a site that is switched to PostgreSQL from leaving its classes behind in --data.
+func (o *roomOptions) checkImported() error {
+	if o.data == "" {
+		return nil
+	}
+	found, err := importer.HasStore(context.Background(), o.data)
+	if err != nil {
+		return fmt.Errorf("--data: checking for classes and rooms that are not in PostgreSQL: %w", err)
+	}
+	if found {
+		return fmt.Errorf("--data: %s has classes or rooms that were not imported into PostgreSQL. Move them with "+
+			"`quorumlab admin import --database URL --data %[1]s`, or use another directory to leave them out", o.data)
+	}
+	return nil
 }
 
 // prepareData creates the data directory and checks that it is writable, so that a bad one fails at startup.
@@ -139,7 +167,7 @@ func dataDir(flag string) (string, error) {
 
 // publishAccess tells `quorumlab admin` how to reach this server, if it has a data directory. listener is nil without an admin address.
 func (o *roomOptions) publishAccess(site string, listener net.Listener, log *slog.Logger) (withdraw func()) {
-	dir := cmp.Or(o.logs.Dir, o.data)
+	dir := o.logs.Dir
 	if dir == "" {
 		return func() {}
 	}

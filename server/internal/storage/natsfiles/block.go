@@ -1,4 +1,4 @@
-package filestore
+package natsfiles
 
 import (
 	"bytes"
@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"hash"
 	"regexp"
-	"slices"
 
 	"github.com/minio/highwayhash"
 )
@@ -40,6 +39,9 @@ type record struct {
 
 func (r record) isMessage() bool { return r.seq&(tombstoneBit|erasedBit) == 0 }
 
+// isMarker reports whether a message says that its document is deleted.
+func (r record) isMarker() bool { return bytes.Contains(r.header, []byte(MarkerHeader+":")) }
+
 // A checksummer computes the checksums of one file.
 type checksummer struct{ hash.Hash64 }
 
@@ -62,25 +64,6 @@ func (c checksummer) of(parts ...[]byte) []byte {
 		c.Write(part)
 	}
 	return c.Sum(nil)
-}
-
-func (c checksummer) encode(records []record) (block []byte) {
-	le := binary.LittleEndian
-	for _, r := range records {
-		length := uint32(prefixBytes + len(r.subject) + len(r.data) + checksumBytes)
-		var header []byte
-		if len(r.header) > 0 {
-			header = append(le.AppendUint32(nil, uint32(len(r.header))), r.header...)
-			length = (length + uint32(len(header))) | headerBit
-		}
-		stamp := le.AppendUint64(le.AppendUint64(nil, r.seq), r.time)
-		block = le.AppendUint32(block, length)
-		block = append(block, stamp...)
-		block = le.AppendUint16(block, uint16(len(r.subject)))
-		block = append(block, slices.Concat([]byte(r.subject), header, r.data)...)
-		block = append(block, c.of(stamp, []byte(r.subject), r.header, r.data)...)
-	}
-	return block
 }
 
 // claimed returns what the bytes at the start of b say about their record, without checking it. The subject is "" unless it is valid.
@@ -144,27 +127,27 @@ func splitHeader(b []byte) (header, data []byte) {
 
 // A gap is a run of bytes in a block that is not an intact record.
 type gap struct {
-	offset     int
 	bytes      []byte
 	unfinished bool // it is the start of a record, and the block ends there
 }
 
-// split returns the records that can be read from a block, and the gaps between them.
-func (c checksummer) split(block []byte) (records []record, gaps []gap) {
+// split calls one of two functions for each part of a block, in order.
+func (c checksummer) split(block []byte, intact func(record), damaged func(gap)) {
 	for offset := 0; offset < len(block); {
-		rest := block[offset:]
-		r, size := c.decode(rest)
+		r, size := c.decode(block[offset:])
 		if size > 0 {
-			records = append(records, r)
+			intact(r)
 			offset += size
 			continue
 		}
-		g, recovered := c.gapAt(rest)
-		g.offset, g.bytes = offset, bytes.Clone(g.bytes)
-		records, gaps = append(records, recovered...), append(gaps, g)
+		g, recovered := c.gapAt(block[offset:])
 		offset += len(g.bytes)
+		if recovered != nil {
+			intact(*recovered)
+		} else {
+			damaged(g)
+		}
 	}
-	return records, gaps
 }
 
 // recordMax is more than the size of any record: the embedded server's max_payload is 1 MiB.
@@ -172,7 +155,7 @@ const recordMax = 2 << 20
 
 // gapAt returns the gap at the start of b, and its record if only the length is wrong, which the checksum confirms. Otherwise it trusts the
 // length where it can, so that it doesn't take part of a user's text for a record.
-func (c checksummer) gapAt(b []byte) (_ gap, recovered []record) {
+func (c checksummer) gapAt(b []byte) (_ gap, recovered *record) {
 	resumesAt := func(offset int) bool {
 		_, size := c.decode(b[offset:])
 		return size > 0 || offset == len(b)
@@ -183,7 +166,7 @@ func (c checksummer) gapAt(b []byte) (_ gap, recovered []record) {
 	}
 	for _, length := range []uint32{uint32(next), uint32(next) | headerBit} {
 		if r, size := c.decodeAs(b, length); size > 0 {
-			return gap{bytes: b[:next]}, []record{r}
+			return gap{bytes: b[:next]}, &r
 		}
 	}
 	r, length := claimed(b)
