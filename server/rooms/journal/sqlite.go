@@ -22,7 +22,7 @@ const (
 
 	// The busy timeout is how long a flush waits for the readers.
 	writerPragmas = `PRAGMA synchronous = FULL; PRAGMA fullfsync = ON; PRAGMA secure_delete = ON; PRAGMA temp_store = MEMORY;
-		PRAGMA busy_timeout = 20`
+		PRAGMA journal_size_limit = 8388608; PRAGMA busy_timeout = 20`
 	readerPragmas = `PRAGMA temp_store = MEMORY; PRAGMA busy_timeout = 5000; SELECT count(*) FROM sqlite_schema`
 )
 
@@ -112,6 +112,10 @@ func (s *sqlite) connect() (err error) {
 		return err
 	}
 	if s.commits, err = s.writer.commits(); err != nil {
+		return err
+	}
+	// The WAL's index stays when the server stops, and keeps the space that reading needs on a full disk.
+	if _, err := s.writer.FileControl("main", sqlite3.FCNTL_PERSIST_WAL, true); err != nil {
 		return err
 	}
 	if err := s.writer.checkPagesAreSummed(); err != nil {
@@ -316,7 +320,6 @@ func (s *sqlite) flush() bool {
 	if s.writer == nil {
 		return true
 	}
-	s.files.keepBallast()
 	var free int64
 	err := s.writer.query(`PRAGMA freelist_count`, nil, []any{&free}, nil)
 	if free > 0 && s.journal.SpaceInReserve(0) == nil {

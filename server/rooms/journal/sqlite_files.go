@@ -17,15 +17,11 @@ import (
 // DatabaseFile is the name of the SQLite database in a data directory.
 const DatabaseFile = "quorumlab.db"
 
-// ballastBytes is more than SQLite needs to open a database and read it.
-const ballastBytes = 1 << 20
-
 // files is a data directory, which has:
 //
-//	quorumlab.db        the database, with -wal and -shm while it is open
+//	quorumlab.db        the database, with its -wal and -shm
 //	quorumlab.db.new    a database that is being built, and then .ready until it has replaced the old one
 //	commits             the witness: a copy of the number of commits, written after each without a sync
-//	ballast             space that is given up to open the database on a full disk
 //	damaged/TIME-ID/    a database that a repair has replaced
 //
 // SQLite takes a damaged or missing WAL for an unfinished write, and a missing database for a new one. Only the witness shows that
@@ -59,26 +55,16 @@ func (f files) size() int64 { return sizeOf(f.database()) + sizeOf(f.wal()) }
 // isNew reports whether nothing shows that the directory has had a database.
 func (f files) isNew() bool { return !exists(f.database()) && !exists(f.wal()) && !exists(f.witness()) }
 
-// tidy finishes or removes what a crash has interrupted, and makes space to open the database.
+// tidy finishes or removes what a crash has interrupted.
 func (f files) tidy() error {
 	leftovers, err := fs.Glob(os.DirFS(string(f)), backupPattern)
 	for _, name := range append(leftovers, filepath.Base(f.unfinished())) {
 		err = errors.Join(err, os.RemoveAll(f.path(name)))
 	}
-	if !disk.Fits(string(f), ballastBytes) {
-		err = errors.Join(err, os.RemoveAll(f.path("ballast")))
-	}
-	f.keepBallast()
 	if err != nil || !exists(f.ready()) {
 		return err
 	}
 	return f.install()
-}
-
-func (f files) keepBallast() {
-	if path := f.path("ballast"); sizeOf(path) < ballastBytes && disk.Fits(string(f), floorBytes) {
-		_ = os.WriteFile(path, make([]byte, ballastBytes), 0o600) // the store works without it, and the next flush tries again
-	}
 }
 
 // buildDatabase writes a new database, with page checksums. It is not synced.
