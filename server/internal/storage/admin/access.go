@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"log/slog"
 	"os"
@@ -23,11 +24,13 @@ const (
 // ErrNoServer is returned when no server is running on a data directory.
 var ErrNoServer = errors.New("no server is running")
 
-// Access is what a server leaves in its data directory for the administrator.
+// Access is what a server leaves in its data directory for the administrator. It counts only while the server has the file locked: a copy
+// of the directory has the same address and secret, but not the lock.
 type Access struct {
 	Address string `json:"address"` // the admin address, as HOST:PORT; "" if it is disabled
 	Secret  string `json:"secret"`  // new at each start
 	Site    string `json:"site"`    // the site's URL
+	Dir     string `json:"dir"`     // the data directory; in the file, it is the server's absolute path
 }
 
 // Publish keeps the access file in a directory until withdraw is called. While the disk is full, or another server has the file, it keeps
@@ -63,7 +66,15 @@ func (a Access) write(dir string) (*os.File, error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, err
 	}
-	f, err := os.OpenFile(filepath.Join(dir, accessFile), os.O_CREATE|os.O_WRONLY, 0o600)
+	name := filepath.Join(dir, accessFile)
+	var err error
+	if a.Dir, err = filepath.Abs(dir); err != nil {
+		return nil, err
+	}
+	if err := clearStale(name); err != nil {
+		return nil, err
+	}
+	f, err := os.OpenFile(name, os.O_WRONLY, 0)
 	if err != nil {
 		return nil, err
 	}
@@ -78,18 +89,51 @@ func (a Access) write(dir string) (*os.File, error) {
 	return f, nil
 }
 
-// ReadAccess reads a data directory's access file.
+// clearStale creates or empties an access file that no server holds. Otherwise a server that starts on a copy would, for a moment, have
+// its lock on the original's address and secret.
+func clearStale(name string) error {
+	f, err := os.OpenFile(name, os.O_CREATE|os.O_RDWR, 0o600)
+	if err != nil {
+		return err
+	}
+	defer f.Close()
+	if held, err := filelock.Held(f); held || err != nil {
+		return err
+	}
+	return f.Truncate(0)
+}
+
+// ReadAccess returns the access to the server that holds a data directory, or ErrNoServer.
 func ReadAccess(dir string) (a Access, err error) {
 	name := filepath.Join(dir, accessFile)
-	text, err := os.ReadFile(name)
-	switch {
-	case errors.Is(err, fs.ErrNotExist), err == nil && len(text) == 0:
+	f, err := os.Open(name)
+	if errors.Is(err, fs.ErrNotExist) {
 		return a, ErrNoServer
-	case err != nil:
+	}
+	if err != nil {
 		return a, fmt.Errorf("%w; run this command as the server's user or as root", err)
+	}
+	defer f.Close()
+	held, errLock := filelock.Held(f)
+	text, errRead := io.ReadAll(f)
+	if err := errors.Join(errLock, errRead); err != nil {
+		return a, fmt.Errorf("cannot tell whether a server holds %s: %w", name, err)
+	}
+	if !held || len(text) == 0 {
+		return a, ErrNoServer
 	}
 	if err := json.Unmarshal(text, &a); err != nil {
 		return a, fmt.Errorf("%s is damaged; restart the server to replace it: %w", name, err)
 	}
+	if sameFile(name, filepath.Join(a.Dir, accessFile)) && !sameFile(dir, a.Dir) { // a copy made of links shares the lock
+		return Access{}, ErrNoServer
+	}
+	a.Dir = dir // a server in a container has another path for it
 	return a, nil
+}
+
+func sameFile(a, b string) bool {
+	infoA, errA := os.Stat(a)
+	infoB, errB := os.Stat(b)
+	return errA == nil && errB == nil && os.SameFile(infoA, infoB)
 }

@@ -12,6 +12,8 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+
+	"quorumlab/server/internal/storage/disk"
 )
 
 // Call sends a request, and decodes its answer.
@@ -54,7 +56,8 @@ func (a Access) post(ctx context.Context, verb string, r Request) (*http.Respons
 	return nil, errors.Join(errors.New(strings.TrimSpace(string(reason))), err)
 }
 
-// SaveBackup writes a backup to a new file that only its owner can read, and returns its size. The file appears once it is complete.
+// SaveBackup writes a backup to a new file that only its owner can read, and returns its size. The file appears once it is complete. It
+// gives up before it would take the space that the store needs.
 func (a Access) SaveBackup(ctx context.Context, name string) (int64, error) {
 	if _, err := os.Lstat(name); err == nil {
 		return 0, fmt.Errorf("%s already exists; give the name of a new file", name)
@@ -70,7 +73,7 @@ func (a Access) SaveBackup(ctx context.Context, name string) (int64, error) {
 		return 0, err
 	}
 	defer response.Body.Close()
-	size, err := io.Copy(partial, response.Body)
+	size, err := io.Copy(sparing{partial, filepath.Dir(name), a.Dir, disk.Free}, response.Body)
 	if reason := response.Trailer.Get(failureTrailer); reason != "" {
 		err = errors.New(reason)
 	}

@@ -1,4 +1,4 @@
-//go:build !unix
+//go:build !unix && !windows
 
 package filelock
 
@@ -6,3 +6,6 @@ import "os"
 
 // TryLock does not keep other processes out on this system.
 func TryLock(*os.File) error { return nil }
+
+// Held is always false on this system.
+func Held(*os.File) (bool, error) { return false, nil }

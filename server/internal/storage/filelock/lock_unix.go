@@ -3,9 +3,19 @@
 package filelock
 
 import (
+	"errors"
 	"os"
 	"syscall"
 )
 
 // TryLock keeps other processes from locking a file until it is closed, or this process ends.
 func TryLock(f *os.File) error { return syscall.Flock(int(f.Fd()), syscall.LOCK_EX|syscall.LOCK_NB) }
+
+// Held reports whether [TryLock] has locked the file elsewhere. If not, TryLock fails until f is closed. f must be open for reading.
+func Held(f *os.File) (bool, error) {
+	err := syscall.Flock(int(f.Fd()), syscall.LOCK_SH|syscall.LOCK_NB)
+	if errors.Is(err, syscall.EWOULDBLOCK) {
+		return true, nil
+	}
+	return false, err
+}
