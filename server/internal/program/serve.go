@@ -174,6 +174,9 @@ func (m *Main) announce(o serveOptions, site, admin net.Listener) {
 		adminAddr = admin.Addr()
 		fmt.Fprintf(m.Stdout, "Metrics are at http://%s/metrics\n", reachable(adminAddr))
 	}
+	for _, line := range o.exposure(site.Addr(), adminAddr, interfaceAddresses) {
+		fmt.Fprintln(m.Stdout, line)
+	}
 	if m.Listening != nil {
 		m.Listening(site.Addr(), adminAddr)
 	}

@@ -223,6 +223,9 @@ func launch(t *testing.T, args ...string) *process {
 	if _, err := fmt.Fscanf(in, "Metrics are at %s\n", &p.admin); err != nil {
 		t.Fatalf("expected the address of the metrics: %v\n%s", err, p.stderr.String())
 	}
+	if line, err := in.ReadString('\n'); line != "Only this machine can reach it.\n" {
+		t.Fatalf("expected who can reach the site, got %q: %v", line, err)
+	}
 	return p
 }
 
