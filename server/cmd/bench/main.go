@@ -15,6 +15,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"flag"
 	"fmt"
@@ -30,8 +31,8 @@ type benchmark struct {
 }
 
 type options struct {
-	browser, pages, relay, scaling, record bool
-	against, only                          string
+	browser, pages, relay, scaling, storage, record bool
+	against, only, data                             string
 }
 
 func main() {
@@ -40,9 +41,11 @@ func main() {
 	flag.BoolVar(&o.pages, "pages", false, "benchmark only page loads and playback in a browser")
 	flag.BoolVar(&o.relay, "relay", false, "benchmark only the room server, against a bare hub")
 	flag.BoolVar(&o.scaling, "scaling", false, "benchmark only each engine's CPU time at 10x the duration and 10x the load")
+	flag.BoolVar(&o.storage, "storage", false, "benchmark only how classes are stored; needs -against and Linux")
+	flag.StringVar(&o.data, "data", "", "with -storage, keep the large datasets in this `directory` for the next run")
 	flag.BoolVar(&o.record, "record", false, "store the measured ratios and counts as baselines in "+baselinesFile)
 	flag.StringVar(&o.against, "against", "",
-		"compare the modules and pages (with -pages, only the pages) against the built checkout in this `directory`")
+		"compare the modules and pages (with -pages or -storage, only that) against the built checkout in this `directory`")
 	flag.StringVar(&o.only, "only", "", "run only the benchmarks whose names match this `regexp`")
 	serve := flag.String("serve", "", "run as the server under test: a room server with its logs in this directory, or a bare hub for -")
 	flag.Parse()
@@ -65,8 +68,12 @@ func (o options) check() error {
 	switch {
 	case o.pages && o.relay || o.pages && o.scaling || o.relay && o.scaling:
 		return errors.New("choose one of -pages, -relay and -scaling")
-	case o.against != "" && (o.relay || o.scaling || !o.browser):
-		return errors.New("-against compares builds in a browser: use it alone, or with -pages")
+	case o.storage && (o.against == "" || o.pages):
+		return errors.New("-storage compares two builds' servers: use it with -against, and without -pages")
+	case o.data != "" && !o.storage:
+		return errors.New("-data applies only to -storage")
+	case o.against != "" && (o.relay || o.scaling || !o.browser && !o.storage):
+		return errors.New("-against compares builds in a browser: use it alone, or with -pages or -storage")
 	case o.against != "" && o.record:
 		return errors.New("-against has no baselines to record")
 	}
@@ -90,7 +97,10 @@ func run(o options) error {
 	defer browser.close()
 
 	var all []benchmark
+	release := targetRelease
 	switch {
+	case o.storage:
+		all, release = storageBenchmarks(o.against, dir, cmp.Or(o.data, dir)), storageRelease
 	case o.against != "" && o.pages:
 		all = pageComparisons(tests, o.against)
 	case o.against != "":
@@ -117,7 +127,7 @@ func run(o options) error {
 	rows, err := evaluate(all, recorded, o.record, os.Stderr)
 	printReport(os.Stdout, rows)
 	if o.against != "" {
-		fmt.Printf("\nThe goals for ratios to the other build apply if it is release %s.\n", targetRelease)
+		fmt.Printf("\nThe goals for ratios to the other build apply if it is release %s.\n", release)
 	}
 	if o.record {
 		err = errors.Join(err, recorded.save(baselinesFile))

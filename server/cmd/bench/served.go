@@ -64,11 +64,7 @@ func usedNow() (u used) {
 	var r syscall.Rusage
 	_ = syscall.Getrusage(syscall.RUSAGE_SELF, &r)
 	u.CPU = r.Utime.Nano() + r.Stime.Nano()
-	if text, err := os.ReadFile("/proc/self/status"); err == nil {
-		_, rest, _ := strings.Cut(string(text), "VmRSS:")
-		_, _ = fmt.Sscan(rest, &u.Memory)
-		u.Memory <<= 10
-	}
+	u.Memory = residentBytes("self")
 	return u
 }
 
