@@ -117,8 +117,8 @@ func (r *room) write(s *socket, e roomlog.Entry) (sent bool, v roomlog.Void) {
 	if v.Reason == "" {
 		text, v = encode(&e)
 	}
-	if v.Reason == "" && r.journal.Space() != nil {
-		v = roomlog.Void{Reason: wire.NoRoom, Say: diskFull}
+	if v.Reason == "" {
+		v = r.space(len(text))
 	}
 	if v.Reason != "" {
 		return false, v
@@ -224,6 +224,10 @@ func meant(err error) roomlog.Void {
 
 // note writes an entry of the server's own. Nobody waits for it: what is still true is written again.
 func (r *room) note(e roomlog.Entry) {
+	if r.pools.check(r.id) != nil {
+		return
+	}
+	r.pools.count(0)
 	log := func(err error) {
 		if err != nil && !errors.Is(err, journal.ErrStoreFull) && !r.cut.Load() && r.ctx.Err() == nil { // those two are reported elsewhere
 			r.Log.Warn("rooms: failed to save a log entry", slog.String("room", r.id), slog.String("is", e.Is), slog.Any("error", err))

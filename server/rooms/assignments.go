@@ -1,17 +1,19 @@
 package rooms
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"net/http"
 
 	"quorumlab/server/internal/coursework/assignments"
+	"quorumlab/server/internal/storage/allowance"
 	"quorumlab/server/rooms/journal"
 	"quorumlab/server/rooms/wire"
 )
 
 var (
-	errAssignings  = refused(http.StatusTooManyRequests, "rate", "Too many new classes, rooms and assignments from your IP address: the limit is 30 per hour. Try again later.")
+	errAssignings  = refused(http.StatusTooManyRequests, "rate", "Too many new classes and assignments from your IP address: the limit is 30 per hour. Try again later.")
 	errHandIns     = refused(http.StatusTooManyRequests, "rate", "You are handing in too often: the limit is once every 2 seconds. Wait a moment and try again.")
 	errDrafts      = refused(http.StatusTooManyRequests, "rate", "Your draft is being saved too often: the limit is once every 2 seconds. Wait a moment and try again.")
 	errArchives    = refused(http.StatusTooManyRequests, "rate", "You are downloading the submissions too often: the limit is once every 2 seconds. Wait a moment and try again.")
@@ -38,7 +40,7 @@ func (h *Rooms) assignmentHandlers(m assignments.Materials) map[string]http.Hand
 		"about":   assigning(h, m, func(string, assignments.Request) error { return nil }, assignments.Store.About),
 		"join":    receiving(h, h.enroll),
 		"own":     assigning(h, m, others, assignments.Store.Own),
-		"draft":   assigning(h, m, byKey(h.limits.drafts, errDrafts), assignments.Store.Draft),
+		"draft":   assigning(h, m, h.withSpace(byKey(h.limits.drafts, errDrafts)), assignments.Store.Draft),
 		"hand-in": receiving(h, h.handIn),
 		"roster":  assigning(h, m, others, assignments.Store.Roster),
 		"read":    assigning(h, m, others, assignments.Store.Read),
@@ -68,7 +70,7 @@ func assigning[A any](h *Rooms, m assignments.Materials, admit admission, do fun
 func (h *Rooms) handIn(_ context.Context, from string, r assignments.Request) (own assignments.Own, err error) {
 	r = h.arrivals.Date(r, h.now())
 	defer func() { h.arrivals.Settle(r, err) }()
-	if err := byKey(h.limits.handIns, errHandIns)(from, r); err != nil {
+	if err := h.withSpace(byKey(h.limits.handIns, errHandIns))(from, r); err != nil {
 		return own, err
 	}
 	ctx, cancel := context.WithTimeout(h.ctx, patience)
@@ -113,23 +115,26 @@ func (h *Rooms) mayAssign(from string, r assignments.Request) error {
 	return h.mayCreate(from, r.Access, "an assignment")
 }
 
-// mayCreate applies the access key and the limit of new rooms to something else.
+// mayCreate applies the access key and the limits on new classes.
 func (h *Rooms) mayCreate(from, key, what string) error {
 	err := h.mayOpen(from, key)
 	if no, ok := errors.AsType[refusal](err); ok && no.Code == "key" {
 		no.Say = "You need an access key to create " + what + " on this site. Ask the site administrator for it."
 		return no
 	}
-	if err == nil && !h.limits.openings.of(from).Allow() {
+	if err == nil && !h.limits.creations.of(from).Allow() {
 		return errAssignings
 	}
-	return err
+	return cmp.Or(err, h.pools.create(allowance.Classes))
 }
 
 // enroll adds a student. If the request has the text that they are about to hand in, that text has arrived now.
 func (h *Rooms) enroll(ctx context.Context, from string, r assignments.Request) (own assignments.Own, err error) {
 	if !h.limits.enrollments.of(from).Allow() {
 		return own, errJoins
+	}
+	if err := h.pools.check(r.ID); err != nil {
+		return own, err
 	}
 	if r.Text != "" {
 		h.arrivals.Date(r, h.now())

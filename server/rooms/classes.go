@@ -32,12 +32,12 @@ func (h *Rooms) classHandlers(m assignments.Materials) map[string]http.HandlerFu
 		"rename":       inClass(h, m, classes.Store.Rename),
 		"remove":       inClass(h, m, classes.Store.Remove),
 		"results":      inClass(h, m, classes.Store.Results),
-		"save-column":  inClass(h, m, classes.Store.SaveColumn),
-		"save-meeting": inClass(h, m, classes.Store.SaveMeeting),
-		"assign":       inClass(h, m, classes.Store.Assign),
+		"save-column":  inClass(h, m, growing(h, classes.Store.SaveColumn)),
+		"save-meeting": inClass(h, m, growing(h, classes.Store.SaveMeeting)),
+		"assign":       inClass(h, m, growing(h, classes.Store.Assign)),
 		"reviews":      inClass(h, m, classes.Store.Reviews),
-		"comment":      inClass(h, m, classes.Store.Comment),
-		"release":      inClass(h, m, classes.Store.Release),
+		"comment":      inClass(h, m, growing(h, classes.Store.Comment)),
+		"release":      inClass(h, m, growing(h, classes.Store.Release)),
 	}
 }
 
@@ -82,6 +82,9 @@ func (h *Rooms) joinClass(ctx context.Context, from string, r classes.Request) (
 	err := h.limitedLookup(from, r.Code, func(code string) (err error) {
 		r.Code = code
 		r.ID, err = h.classOf(ctx, code)
+		if err == nil {
+			err = h.pools.check(classes.Owner(r.ID))
+		}
 		if err == nil {
 			status, err = h.classStore().Join(ctx, r)
 		}

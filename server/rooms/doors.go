@@ -13,6 +13,8 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/play/roomlog"
 	"quorumlab/protocols/sim"
+	"quorumlab/server/internal/coursework/classes"
+	"quorumlab/server/internal/storage/allowance"
 	"quorumlab/server/rooms/wire"
 )
 
@@ -72,12 +74,22 @@ func (h *Rooms) firstEntries(from string, o wire.Opening, who string) ([]json.Ra
 		return nil, errTooLarge
 	}
 	if err := h.journal.SpaceForNew(); err != nil {
-		return nil, refused(http.StatusInsufficientStorage, wire.NoRoom, "%s", diskFull)
+		return nil, noSpace(diskFull)
 	}
-	if !h.limits.openings.of(from).Allow() {
-		return nil, errOpenings
+	return []json.RawMessage{text, join.Append(nil)}, h.mayAdd(from, o.Meeting)
+}
+
+// mayAdd applies the limits on new rooms. A meeting, whose key the caller has checked, counts only against its class.
+func (h *Rooms) mayAdd(from string, m *wire.Meeting) error {
+	switch {
+	case m != nil && !h.limits.meetings.of(m.ID).Allow():
+		return errMeetings
+	case m != nil:
+		return h.pools.check(classes.Owner(m.ID))
+	case !h.limits.openings.of(from).Allow():
+		return errOpenings
 	}
-	return []json.RawMessage{text, join.Append(nil)}, nil
+	return h.pools.create(allowance.Rooms)
 }
 
 // mayOpen returns nil when a key is the one that opens rooms here, or none is needed.
@@ -138,6 +150,9 @@ func (h *Rooms) joinAs(ctx context.Context, r *room, rec record, name string) (p
 	e := r.normalizeName(roomlog.Entry{Is: "join", U: uuid.NewString(), Name: name})
 	if v := r.try(e); v.Reason != "" {
 		return pass, voided(r.explainTaken(e, v))
+	}
+	if err := h.pools.check(r.id); err != nil {
+		return pass, err
 	}
 	if pass, err = h.newPass(ctx, r.id, rec, e.U); err != nil {
 		return pass, err

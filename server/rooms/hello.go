@@ -87,9 +87,7 @@ func (h *Rooms) connect(w http.ResponseWriter, r *http.Request) {
 	h.sockets[s] = true
 	h.working.Go(s.write)
 	h.working.Go(func() { h.serve(s) })
-	if len(h.sockets) > socketsMax {
-		s.bye(errCrowded.code, errCrowded.say, errCrowded.after)
-	}
+	h.greet(s)
 }
 
 // serve listens to a client until its connection ends.
@@ -109,6 +107,8 @@ func (h *Rooms) serve(s *socket) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	delete(h.sockets, s)
+	delete(h.greetings, s)
+	delete(h.seated, s)
 }
 
 // welcome lets somebody in who says a right hello.
@@ -127,6 +127,9 @@ func (h *Rooms) welcome(s *socket) error {
 	}
 	rec, err := h.shownRecord(ctx, hello.Room)
 	if err != nil {
+		return err
+	}
+	if err := h.seat(ctx, s, rec.Class); err != nil {
 		return err
 	}
 	r, err := h.room(ctx, hello.Room)

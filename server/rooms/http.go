@@ -95,7 +95,9 @@ func (h *Rooms) read(w http.ResponseWriter, r *http.Request, body any) error {
 	if opens || assigned || forClass {
 		limit = readMax
 	}
-	err := json.NewDecoder(http.MaxBytesReader(w, r.Body, limit)).Decode(body)
+	decoder := json.NewDecoder(http.MaxBytesReader(w, r.Body, limit))
+	err := decoder.Decode(body)
+	h.pools.count(int(decoder.InputOffset()))
 	_, over := errors.AsType[*http.MaxBytesError](err)
 	if opens && (over || scenarioFits(opening.Scenario).Reason != "") {
 		return errTooLarge

@@ -19,7 +19,8 @@ type limits struct {
 	openings, joins, keys, sockets *meter
 	guesses                        *guessLimiter
 
-	enrollments             *meter
+	creations, enrollments  *meter // of classes, and into them
+	meetings                *meter // by class
 	handIns, drafts, others *meter // by an assignment's key, so that one student can't use up a class's share
 }
 
@@ -31,6 +32,8 @@ func newLimits() limits {
 		sockets:  newMeter(50, 1000),
 		guesses:  &guessLimiter{each: map[string]*guessState{}},
 
+		creations:   newMeter(rate.Every(2*time.Minute), 60),
+		meetings:    newMeter(rate.Every(2*time.Minute), 60),
 		enrollments: newMeter(10, 1000),
 		handIns:     newMeter(rate.Every(2*time.Second), 20),
 		drafts:      newMeter(rate.Every(2*time.Second), 10),
@@ -40,6 +43,7 @@ func newLimits() limits {
 
 var (
 	errOpenings = refused(http.StatusTooManyRequests, "rate", "Too many new rooms from your IP address: the limit is 30 per hour. Use an existing room, or try again later.")
+	errMeetings = refused(http.StatusTooManyRequests, "rate", "Too many new meetings of this class: the limit is 30 per hour. Try again in two minutes.")
 	errJoins    = refused(http.StatusTooManyRequests, "rate", "Too many joins from your IP address: the limit is 10 per second. Try again in a moment.")
 	errWrong    = refused(http.StatusTooManyRequests, "rate", "Too many wrong codes from your IP address: the limit is 20 per minute. Check the code and try again in a minute.")
 	errKeys     = refused(http.StatusTooManyRequests, "rate", "Too many wrong keys from your IP address: the limit is 20 per minute. Check the key and try again in a minute.")

@@ -22,7 +22,7 @@ func TestEachRefusalNamesTheLimitThatItIsAbout(t *testing.T) {
 	}{
 		{errJoins.Error(), l.joins.often}, {errSockets.Error(), l.sockets.often},
 		{errWrong.Error(), int(time.Minute / wrongEach)}, {errManyLost.say, int(time.Minute / wrongEach)}, {errKeys.Error(), l.keys.often * minute}, {errOpenings.Error(), l.openings.often * hour},
-		{errFull.say, roomSockets}, {errCrowded.say, socketsMax}, {errRooms.say, roomsMax},
+		{errFull.say, roomSockets}, {errMeetings.Error(), l.meetings.often * hour}, {errAssignings.Error(), l.creations.often * hour},
 	} {
 		if !strings.Contains(c.says, fmt.Sprintf(" %v ", c.has)) {
 			t.Errorf("%q does not say %v", c.says, c.has)

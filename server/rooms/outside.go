@@ -75,8 +75,8 @@ func (h *Rooms) goesOn(ctx context.Context, from string, o wire.Opening) (pass w
 	if err != nil {
 		return pass, err
 	}
-	if err := h.journal.Space(); err != nil {
-		return pass, refused(http.StatusInsufficientStorage, wire.NoRoom, "%s", diskFull)
+	if full := r.whyFull(); full.Reason != "" {
+		return pass, noSpace(full.Say)
 	}
 	if !h.together(r, o.Scenario) {
 		return pass, refused(http.StatusConflict, "engines", "This room's engines don't include that run's protocol. Create a new room for it.")

@@ -40,6 +40,7 @@ func (s *socket) readPlan() {
 }
 
 func (s *socket) storePlan(text string) {
+	s.hub.pools.count(len(text))
 	ctx, cancel := s.patient()
 	defer cancel()
 	if err := s.hub.journal.Rooms().Put(ctx, s.room.id, planName, []byte(text)); err != nil {

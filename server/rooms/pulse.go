@@ -106,7 +106,7 @@ func (r *room) inform(now time.Time) time.Duration {
 
 // confess tells everybody when the server is not well, and when it is again.
 func (r *room) confess() {
-	s := wire.State{M: "state"}
+	s, full := wire.State{M: "state"}, r.whyFull()
 	switch wait := r.journal.Waits(r.id); {
 	case r.cut.Load():
 		s.Is, s.Say = wire.NoRoom, logCut
@@ -114,8 +114,8 @@ func (r *room) confess() {
 		s.Is, s.Say = wire.Down, "The server can't save new actions right now. Earlier ones are safe."
 	case wait > savingTime:
 		s.Is, s.Say = wire.Saving, "Your actions are still being saved. Nothing is lost."
-	case r.journal.Space() != nil:
-		s.Is, s.Say = wire.NoRoom, diskFull
+	case full.Reason != "":
+		s.Is, s.Say = wire.NoRoom, full.Say
 	case !r.fold.Ended() && (r.fold.Crowded() || r.textBytes() > attemptsLimit || r.tape.saved > journal.MessagesMax/10*9):
 		s.Is, s.Say = wire.Crowded, "This room's log is nearly full. Create a new room from here soon."
 	case !r.fold.Ended() && r.age(time.Now()) > oldestTime-warnTime && time.Until(time.Unix(r.extended.Load(), 0)) < warnTime:

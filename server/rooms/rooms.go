@@ -14,6 +14,8 @@
 //	outside.go   what a teacher does with his rooms without being in them
 //	pass.go      who may come in: secrets, and what is known of a room that is not in use
 //	limits.go    how much one address may ask for
+//	capacity.go  how many rooms and connections a server holds, and which are left for meetings
+//	allowance.go  how much strangers may store
 //	joincode.go  changing the join code, and locking the room
 //	socket.go    a connection: one writes at a time, a bounded queue, its end
 //	conn.go      below it: what takes a frame without waiting
@@ -62,7 +64,6 @@ import (
 	"quorumlab/server/internal/storage/importer"
 	"quorumlab/server/internal/storage/retention"
 	"quorumlab/server/rooms/journal"
-	"quorumlab/server/rooms/wire"
 )
 
 // Config says how rooms are served.
@@ -89,18 +90,13 @@ type Config struct {
 // KeepUsual is how long a room is kept once nobody is there.
 const KeepUsual = 7 * 24 * time.Hour
 
-// Limits of one server.
-const (
-	roomsMax   = 2000 // in use
-	socketsMax = 8000
-)
-
 // Rooms are the shared rooms of one server.
 type Rooms struct {
 	Config
 	host    string // of URL
 	base    string // the path of URL, such as "/lab", or ""
 	limits  limits
+	pools   *pools
 	metrics metrics
 	held    held
 	now     func() time.Time     // the clock for deadlines and expiry
@@ -122,14 +118,17 @@ type Rooms struct {
 	why     error            // that rooms can't be used
 	rooms   map[string]*room // those in use
 	sockets map[*socket]bool // all, those that have not said hello included
+
+	// These are also guarded by mu.
+	capacity  capacity
+	greetings map[*socket]time.Time // when each connected
+	seated    map[*socket]bool
 }
 
 var (
 	errOpening  = errors.New("the log store is starting")
 	errLeaving  = errors.New("the server is shutting down")
 	errUnusable = fmt.Errorf("%w, and the site administrator needs to run `quorumlab admin verify`", journal.ErrUnusable)
-	errCrowded  = farewell{wire.Full, "This server has reached its limit of 8000 connections. Try again later.", 60_000}
-	errRooms    = farewell{wire.Full, "This server has reached its limit of 2000 active rooms. Try again later.", 60_000}
 )
 
 // New begins to open the log store, which may take a while, and returns at once.
@@ -145,6 +144,8 @@ func newWithClocks(c Config, now func() time.Time, running func() time.Duration)
 	}
 	h := &Rooms{Config: c, now: now, running: running,
 		why: errOpening, limits: newLimits(), rooms: map[string]*room{}, sockets: map[*socket]bool{}, tried: make(chan struct{})}
+	h.capacity = capacity{rooms: 2000, sockets: 8000, greetings: 2000}
+	h.pools, h.greetings, h.seated = newPools(), map[*socket]time.Time{}, map[*socket]bool{}
 	h.metrics = newMetrics(h)
 	if u, err := url.Parse(c.URL); err == nil {
 		h.host = u.Host
@@ -153,6 +154,7 @@ func newWithClocks(c Config, now func() time.Time, running func() time.Duration)
 	h.ctx, h.end = context.WithCancel(context.Background())
 	h.working.Go(func() {
 		if h.begin() {
+			h.working.Go(h.watchPools)
 			h.upkeep()
 		}
 	})
@@ -274,6 +276,10 @@ func (h *Rooms) room(ctx context.Context, id string) (*room, error) {
 	if err != nil {
 		return nil, err
 	}
+	rank, err := h.rankOf(ctx, rec.Class)
+	if err != nil {
+		return nil, err
+	}
 	h.mu.Lock()
 	if h.why != nil {
 		h.mu.Unlock()
@@ -281,9 +287,9 @@ func (h *Rooms) room(ctx context.Context, id string) (*room, error) {
 	}
 	r := h.rooms[id]
 	if r == nil {
-		if len(h.rooms) == roomsMax {
+		if limit := rank.limit(h.capacity.rooms); len(h.rooms) >= limit {
 			h.mu.Unlock()
-			return nil, errRooms
+			return nil, serverFull(limit, "active rooms")
 		}
 		r = newRoom(h, id)
 		r.class = rec.Class

@@ -175,8 +175,8 @@ func (s *socket) mayKeep(no wire.No) bool {
 		s.refuse(no)
 		return false
 	}
-	if s.hub.journal.Space() != nil {
-		no.Code, no.Say = wire.NoRoom, diskFull
+	if full := s.room.space(0); full.Reason != "" {
+		no.Code, no.Say = wire.NoRoom, full.Say
 		s.refuse(no)
 		return false
 	}

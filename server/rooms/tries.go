@@ -62,6 +62,7 @@ func (r *room) mayTry(p int, t wire.Try) roomlog.Void {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	growth := len(t.Text) - r.tries.sizes[tryName(t.C, p)]
+	full := r.space(len(t.Text))
 	switch {
 	case r.sentOut(p):
 		return removed
@@ -69,8 +70,8 @@ func (r *room) mayTry(p int, t wire.Try) roomlog.Void {
 		return roomlog.Void{Reason: roomlog.Malformed, Say: "This challenge does not exist."}
 	case t.Acts < 0 || t.Acts > roomlog.ActsMax:
 		return roomlog.Void{Reason: roomlog.Limit, Say: "An attempt can have at most 500 actions."}
-	case r.journal.Space() != nil:
-		return roomlog.Void{Reason: wire.NoRoom, Say: diskFull}
+	case full.Reason != "":
+		return full
 	case growth > 0 && r.textBytes() > attemptsLimit:
 		return roomlog.Void{Reason: roomlog.Limit, Say: "This room is too full to save more attempts: it holds 4 MB. Ask your teacher to create a new room."}
 	}

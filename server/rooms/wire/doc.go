@@ -223,6 +223,7 @@
 //	from one address         10 who join a second, 200 at once; 20 wrong codes a minute; 50 connections a second, 1000 at once;
 //	                         30 rooms opened an hour, 60 at once. One wrong code counts once, however often it is tried, and a
 //	                         pass that is right is let in always
+//	of one class             30 meetings an hour, 60 at once; they don't count as rooms of an address
 //
 // # Closing
 //
