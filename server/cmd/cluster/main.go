@@ -1,10 +1,8 @@
-// Command cluster shows what several servers of the same rooms are good for: it starts three NATS servers, which keep the rooms'
-// logs together, and three of quorumlab, each in a process of its own on this machine, and says how to look. Ctrl-C ends them all.
+// Command cluster starts three Quorumlab servers that share a local PostgreSQL, and says how to try them. Ctrl-C ends them all.
 package main
 
 import (
 	"context"
-	"encoding/json"
 	"flag"
 	"fmt"
 	"net/http"
@@ -17,58 +15,80 @@ import (
 	"syscall"
 	"time"
 
+	"quorumlab/server/internal/storage/localpg"
 	"quorumlab/server/servertest/cluster"
 )
 
 func main() {
 	binary := flag.String("binary", "bin/quorumlab", "the quorumlab binary to run")
 	port := flag.Int("port", 8080, "the port of the first server; the others use the next two")
-	member := flag.String("member", "", "run a single NATS server with this JSON configuration")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	var err error
-	if *member != "" {
-		err = cluster.Run(ctx, *member)
-	} else {
-		err = run(ctx, *binary, *port)
-	}
-	if err != nil {
+	if err := run(ctx, *binary, *port); err != nil {
 		fmt.Fprintln(os.Stderr, "cluster:", err)
 		os.Exit(1)
 	}
 }
 
-// A server is one of those that are started.
+const restartTime = 10 * time.Second
+
+// A server is PostgreSQL or one of the Quorumlab servers.
 type server struct {
 	name, url string
-	ready     string // how the line begins by which it says that it listens
-	log       string // the file for its standard error
-	command   []string
+	start     func() (process, error)
 }
 
-func (s server) start() (*cluster.Process, error) {
-	log, err := os.OpenFile(s.log, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
-	if err != nil {
-		return nil, err
-	}
-	defer log.Close() // the process has its own
-	cmd := exec.Command(s.command[0], s.command[1:]...)
-	cmd.Stderr = log
-	return cluster.Start(cmd, s.ready)
+// A process is one run of a server.
+type process struct {
+	pid   int
+	ended <-chan struct{}
+	stop  func()
 }
 
-// keep lets a server run until ctx ends, and starts it again when somebody has ended it.
-func (s server) keep(ctx context.Context, p *cluster.Process) {
+// postgres is the database, which is already running.
+func postgres(db *localpg.Server) (server, process) {
+	running := func() process { return process{db.PID(), db.Exited(), func() {}} } // run closes it after its clients
+	return server{"postgres", db.Addr, func() (process, error) {
+		if err := db.Start(); err != nil {
+			return process{}, err
+		}
+		return running(), nil
+	}}, running()
+}
+
+func quorumlab(binary, name string, port int, db *localpg.Server) server {
+	addr := fmt.Sprint("localhost:", port)
+	return server{name, "http://" + addr, func() (process, error) {
+		path := filepath.Join(db.Dir(), name+".log")
+		log, err := os.OpenFile(path, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
+		if err != nil {
+			return process{}, err
+		}
+		defer log.Close()                              // the process has its own
+		url, password := db.URLAndPassword("postgres") // other users can read a command line
+		cmd := exec.Command(binary, "serve", "--addr", addr, "--admin-addr", "", "--database", url)
+		cmd.Env, cmd.Stderr = append(os.Environ(), "PGPASSWORD="+password), log
+		p, err := cluster.Start(cmd, "Quorumlab is at")
+		if err != nil {
+			output, _ := os.ReadFile(path) // it only adds detail
+			return process{}, fmt.Errorf("%w\n%s", err, output)
+		}
+		return process{p.Process.Pid, p.Ended(), p.Stop}, nil
+	}}
+}
+
+// keep lets a server run until ctx ends, and restarts it whenever it exits.
+func (s server) keep(ctx context.Context, p process) {
 	for {
 		select {
 		case <-ctx.Done():
-			p.Stop()
+			p.stop()
 			return
-		case <-p.Ended():
+		case <-p.ended:
 		}
 		fmt.Printf("%s exited. Restarting it in %v.\n", s.name, restartTime)
-		for p = nil; p == nil; {
+		for p = (process{}); p.ended == nil; {
 			select {
 			case <-ctx.Done():
 				return
@@ -79,70 +99,41 @@ func (s server) keep(ctx context.Context, p *cluster.Process) {
 				fmt.Printf("%s failed to start: %v\n", s.name, err)
 			}
 		}
-		fmt.Printf("%s restarted with PID %d.\n", s.name, p.Process.Pid)
+		fmt.Printf("%s restarted with PID %d.\n", s.name, p.pid)
 	}
 }
 
-const restartTime = 10 * time.Second
-
 func run(ctx context.Context, binary string, port int) error {
-	dir, err := os.MkdirTemp("", "quorumlab-cluster-")
+	db, err := localpg.New()
 	if err != nil {
 		return err
 	}
-	defer os.RemoveAll(dir)
-	all, err := servers(dir, binary, port)
-	if err != nil {
-		return err
-	}
+	defer db.Close()
 	var running sync.WaitGroup
 	defer running.Wait()
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	for _, s := range all {
+	keep := func(s server, p process) {
+		running.Go(func() { s.keep(ctx, p) })
+		fmt.Printf("  %-10s  %-21s  PID %d\n", s.name, s.url, p.pid)
+	}
+	keep(postgres(db))
+	var urls []string
+	for i := range 3 {
+		s := quorumlab(binary, fmt.Sprint("quorumlab", i+1), port+i, db)
 		p, err := s.start()
 		if err != nil {
 			return fmt.Errorf("%s failed to start (if its port is in use, try PORT=9000): %w", s.name, err)
 		}
-		running.Go(func() { s.keep(ctx, p) })
-		fmt.Printf("  %-10s  %-27s  PID %d\n", s.name, s.url, p.Process.Pid)
+		keep(s, p)
+		urls = append(urls, s.url)
 	}
-	fmt.Println("\nWaiting for the NATS servers to elect a leader…")
-	if until(ctx, all[len(all)-1].url+"/readyz") {
-		explain(binary, dir, all[3:])
+	if until(ctx, urls[len(urls)-1]+"/readyz") {
+		explain(binary, db.Dir(), urls)
 	}
 	<-ctx.Done()
 	fmt.Println()
 	return nil
-}
-
-// servers are three that keep the logs, and then three that serve the rooms.
-func servers(dir, binary string, port int) (all []server, err error) {
-	self, err := os.Executable()
-	if err != nil {
-		return nil, err
-	}
-	members, err := cluster.Members(3, dir)
-	if err != nil {
-		return nil, err
-	}
-	var logs []string
-	for _, m := range members {
-		text, err := json.Marshal(m)
-		if err != nil {
-			return nil, err
-		}
-		logs = append(logs, m.URL())
-		all = append(all, server{m.Name, m.URL(), "ready", m.Dir + ".log", []string{self, "-member", string(text)}})
-	}
-	for i := range 3 {
-		addr := fmt.Sprintf("localhost:%d", port+i)
-		name := fmt.Sprint("quorumlab", i+1)
-		all = append(all, server{name, "http://" + addr, "Quorumlab is at", filepath.Join(dir, name+".log"), []string{
-			binary, "serve", "--addr", addr, "--admin-addr", "", "--nats", strings.Join(logs, ","), "--replicas", "3",
-		}})
-	}
-	return all, nil
 }
 
 // until waits for an address to answer that all is well. It returns false when ctx has ended before.
@@ -159,18 +150,16 @@ func until(ctx context.Context, address string) bool {
 	return false
 }
 
-func explain(binary, dir string, sites []server) {
-	var urls []string
-	for _, s := range sites {
-		urls = append(urls, s.url)
-	}
+func explain(binary, dir string, urls []string) {
 	anywhere := strings.Join(urls, ",")
-	fmt.Printf(`Ready. All 3 servers share the same rooms. Open a room, then join it through a different server:
+	fmt.Printf(`
+Ready. All 3 servers share the same rooms and classes. Open a room, then join it through a different server:
 
   %[1]s room open raft/leader-crash --as Ana --can act --do play --server %[2]s
   %[1]s room join CODE --as Ben --do 'crash n2' --server %[3]s
 
-Now kill one of the processes above (kill -9) or pause it (kill -STOP, then kill -CONT). The room continues, and no acknowledged
-action is lost. A killed process restarts after %[4]v. Logs are in %[5]s. Press Ctrl-C to stop the cluster.
+Now kill a Quorumlab server (kill -9) or pause it (kill -STOP, then kill -CONT): the room continues on the others. Kill PostgreSQL
+(kill -QUIT): the room waits for it. No acknowledged action is lost, and a killed process restarts after %[4]v.
+Logs are in %[5]s. Press Ctrl-C to stop the cluster and delete its data.
 `, binary, anywhere, strings.Join(append(urls[1:], urls[0]), ","), restartTime, dir)
 }

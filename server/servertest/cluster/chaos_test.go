@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import (
 	"cmp"
@@ -22,7 +22,7 @@ import (
 	"quorumlab/server/rooms/wire"
 )
 
-var rounds = flag.Int("rounds", 0, "how often all that can happen to a cluster happens to it; 0: some of it, once")
+var rounds = flag.Int("rounds", 0, "how often to inject every fault; 0 injects the quick ones, once")
 
 const (
 	sample   = "cluster mutex nodes=3\nload n1,n2,n3 acquire every=50ms\n"
@@ -37,7 +37,7 @@ type author struct {
 	id    int
 	view  view
 	fates []string     // of act k, at k−1: "saved", "refused", "void" (logged without effect), or "" for unknown
-	acked atomic.Int64 // when he was last told that something is saved, on the history's clock
+	acked atomic.Int64 // when the last act that he knows to be saved began, on the history's clock
 }
 
 func (a *author) act(ctx context.Context, h *history) {
@@ -69,7 +69,7 @@ func (a *author) act(ctx context.Context, h *history) {
 			log := a.Log()
 			a.view = seen(a.view, log[a.view.n:out.N])
 			h.note(a.id, call, log[out.N-1], a.view)
-			a.acked.Store(h.now())
+			a.acked.Store(call)
 			if races {
 				_, _ = a.Last() // keeps the run up with the log, as a page does; ends reports what fails
 			}
@@ -161,19 +161,6 @@ func (c *class) well(when string) {
 			time.Sleep(5 * time.Millisecond)
 		}
 	}
-	c.t.Logf("%s everybody is served after %v", when, time.Duration(c.history.now()-since).Round(time.Millisecond))
-}
-
-// suffers lets something happen. People go on while it lasts, and when it is over.
-func suffers(classes []*class, what string, happens func() (undo func())) {
-	undo := happens()
-	for _, c := range classes {
-		c.well(what + ":")
-	}
-	undo()
-	for _, c := range classes {
-		c.well(what + " is over:")
-	}
 }
 
 // ends ends the class, and holds what its authors know against the log.
@@ -249,57 +236,51 @@ func (c *class) judge(log []json.RawMessage) {
 		room.Version(), len(log), told["saved"], told["void"], told["refused"], told[""], c.kinds)
 }
 
-func TestARoomOutlivesWhateverHappensToOneOfItsServers(t *testing.T) {
+func TestRoomsAndAClassOutliveFaultsOfServersAndOfPostgreSQL(t *testing.T) {
 	if testing.Short() {
-		t.Skip("a cluster takes its time to agree on a new leader")
+		t.Skip("it starts five servers")
 	}
+	t.Parallel()
 	l := newLab(t)
-	another := func() int { return (l.leader() + 1) % len(l.members) }
-	happenings := []struct {
-		what string
-		do   func() (undo func())
-	}{
-		{"a site is killed", func() func() { return l.killSite(1) }},
-		{"the leading NATS server is killed", func() func() { return l.killMember(l.leader()) }},
-		{"the leading NATS server is cut off", func() func() { return l.cutOff(l.leader()) }},
-		{"the leading NATS server is frozen", func() func() { return l.freezeMember(l.leader()) }},
-		{"another NATS server is killed", func() func() { return l.killMember(another()) }},
-		{"another NATS server is cut off", func() func() { return l.cutOff(another()) }},
-		{"another NATS server is frozen", func() func() { return l.freezeMember(another()) }},
-	}
-	if *rounds == 0 {
-		happenings = happenings[:4]
-	}
-	for range max(*rounds, 1) {
+	for round := range max(*rounds, 1) {
 		classes := []*class{l.class(roomlog.LatestVersion), l.class(roomlog.PlayingVersion)}
+		well := func(when string) {
+			for _, c := range classes {
+				c.well(when)
+			}
+		}
+		term := l.newCourse()
 		var checks []func()
-		for _, h := range happenings {
-			check := func() {}
-			suffers(classes, h.what, func() (undo func()) {
-				undo, check = l.duringHandIn(h.do)
-				return undo
+		for _, f := range l.faults(round % len(l.sites)) {
+			if f.slow && *rounds == 0 {
+				continue
+			}
+			var began, injected time.Time
+			var finish func()
+			undo, check := l.duringHandIn(func() func() {
+				finish = term.startWeek()
+				began = time.Now()
+				defer func() { injected = time.Now() }()
+				return f.inject()
 			})
+			well(f.name + ":")
+			t.Logf("%s: that took %v, and %v later everybody was served", f.name,
+				injected.Sub(began).Round(time.Millisecond), time.Since(injected).Round(time.Millisecond))
+			undo()
+			well(f.name + ", afterward:")
+			finish()
+			term.verify()
 			check()
 			checks = append(checks, check)
 		}
 		for _, c := range classes {
 			c.ends()
 		}
-		l.killAllMembers() // each rebuilds its state from its files, which must not bring back deleted students
+		l.failOver(l.primary.Kill)() // what the last standby replayed must not bring back deleted students either
+		term.verify()
 		for _, check := range checks {
 			check()
 		}
-	}
-}
-
-// killAllMembers kills the NATS servers, and then starts them again.
-func (l *lab) killAllMembers() {
-	var restarts []func()
-	for i := range l.members {
-		restarts = append(restarts, l.killMember(i))
-	}
-	for _, restart := range restarts {
-		restart()
 	}
 }
 

@@ -1,42 +1,34 @@
-package cluster
+package cluster_test
 
 import (
-	"context"
 	"encoding/json"
 	"flag"
 	"fmt"
-	"log"
 	"log/slog"
 	"net"
 	"net/http"
 	"os"
 	"os/exec"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
 
-	"github.com/nats-io/nats.go"
-	"github.com/nats-io/nats.go/jetstream"
-
 	"quorumlab/protocols/all"
 	"quorumlab/server/internal/coursework/assignments"
+	"quorumlab/server/internal/storage/localpg"
+	"quorumlab/server/internal/storage/pgtest"
 	"quorumlab/server/rooms"
 	"quorumlab/server/rooms/journal"
+	"quorumlab/server/servertest/cluster"
+	"quorumlab/server/servertest/cluster/clustertest"
 )
 
-// memberRole and siteRole, in the environment, make the test binary one of the servers instead.
-const (
-	memberRole = "QUORUMLAB_CLUSTER_MEMBER"
-	siteRole   = "QUORUMLAB_CLUSTER_SITE"
-)
+// siteRole, in the environment, makes the test binary a site instead.
+const siteRole = "QUORUMLAB_CLUSTER_SITE"
 
 func TestMain(m *testing.M) {
-	if text := os.Getenv(memberRole); text != "" {
-		log.Fatalln("a NATS server has ended:", Run(context.Background(), text))
-	}
 	if text := os.Getenv(siteRole); text != "" {
-		go func() { Orphaned(); os.Exit(1) }()
+		go func() { cluster.Orphaned(); os.Exit(1) }()
 		var s site
 		if err := json.Unmarshal([]byte(text), &s); err != nil {
 			panic(err)
@@ -51,13 +43,12 @@ func TestMain(m *testing.M) {
 type site struct {
 	Addr     string
 	Dir, URL string // where the logs are kept: one of them
-	Replicas int
 }
 
 func (s site) serve() {
 	log := slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: slog.LevelWarn}))
 	h := rooms.New(rooms.Config{
-		Journal: journal.Config{Dir: s.Dir, URL: s.URL, Replicas: s.Replicas, Log: log}, Protocol: all.Protocol, Log: log,
+		Journal: journal.Config{Dir: s.Dir, URL: s.URL, Log: log}, Protocol: all.Protocol, Log: log,
 	})
 	l, err := net.Listen("tcp", s.Addr)
 	if err != nil {
@@ -74,17 +65,17 @@ func (s site) serve() {
 	select {}
 }
 
-// role runs the test binary as one of the servers.
-func role(t *testing.T, name string, what any) *Process {
+// start runs the test binary as a site.
+func (s site) start(t *testing.T) *cluster.Process {
 	t.Helper()
-	text, err := json.Marshal(what)
+	text, err := json.Marshal(s)
 	if err != nil {
 		t.Fatal(err)
 	}
 	cmd := exec.Command(os.Args[0])
-	cmd.Env = append(os.Environ(), name+"="+string(text))
+	cmd.Env = append(os.Environ(), siteRole+"="+string(text))
 	cmd.Stderr = t.Output()
-	p, err := Start(cmd, "ready")
+	p, err := cluster.Start(cmd, "ready")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -92,50 +83,51 @@ func role(t *testing.T, name string, what any) *Process {
 	return p
 }
 
-// A lab is three NATS servers, whose ways to each other have gates, and three sites.
+// A lab is three sites, and a PostgreSQL primary with a synchronous standby. Each site's URL lists both, through gates of its own.
 type lab struct {
-	t       *testing.T
-	members []Member
-	nats    []*Process
-	gates   Gates
-	sites   []site
-	servers []*Process
+	t                *testing.T
+	primary, standby *localpg.Server
+	sites            []site
+	servers          []*cluster.Process
+	gates            [][]*cluster.Gate // by site
 }
 
 func newLab(t *testing.T) *lab {
-	members, err := Members(3, t.TempDir())
-	if err != nil {
-		t.Fatal(err)
-	}
-	gates, err := Between(members)
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(gates.Close)
-	l := &lab{t: t, members: members, gates: gates}
+	l := &lab{t: t, primary: pgtest.Server(t, pgtest.Synchronous)}
+	l.standby = pgtest.Standby(t, l.primary)
 	t.Cleanup(l.explain)
-	var urls []string
-	for _, m := range members {
-		l.nats = append(l.nats, role(t, memberRole, m))
-		urls = append(urls, m.URL())
-	}
-	addrs, err := Free(3)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, a := range addrs {
-		l.sites = append(l.sites, site{Addr: a, URL: strings.Join(urls, ","), Replicas: 3})
-		l.servers = append(l.servers, role(t, siteRole, l.sites[len(l.sites)-1]))
+	for i := range 3 {
+		var gates []*cluster.Gate
+		var hosts []string
+		for _, to := range []string{l.primary.Addr, l.standby.Addr} {
+			gate, err := cluster.NewGate(to)
+			l.check(err)
+			t.Cleanup(func() { gate.Close() })
+			gates, hosts = append(gates, gate), append(hosts, gate.Addr().String())
+		}
+		l.gates = append(l.gates, gates)
+		l.sites = append(l.sites, site{Addr: clustertest.FreeAddress(t), URL: l.primary.URL("postgres", hosts...)})
+		l.servers = append(l.servers, l.sites[i].start(t))
 	}
 	return l
 }
 
-// explain shows what the NATS servers have said last, when a test has failed.
+func (l *lab) check(err error) {
+	l.t.Helper()
+	if err != nil {
+		l.t.Fatal(err)
+	}
+}
+
+// explain shows the end of PostgreSQL's logs when a test has failed.
 func (l *lab) explain() {
-	for i := 0; l.t.Failed() && i < len(l.members); i++ {
-		text, err := os.ReadFile(l.members[i].Dir + ".log")
+	if !l.t.Failed() {
+		return
+	}
+	for _, server := range []*localpg.Server{l.primary, l.standby} {
+		text, err := os.ReadFile(server.Log())
 		lines := strings.SplitAfter(string(text), "\n")
-		l.t.Logf("%s at %s, %s for the others: %v\n%s", l.members[i].Name, l.members[i].Addr, l.members[i].Peers, err, strings.Join(lines[max(0, len(lines)-60):], ""))
+		l.t.Logf("PostgreSQL at %s: %v\n%s", server.Addr, err, strings.Join(lines[max(0, len(lines)-40):], ""))
 	}
 }
 
@@ -145,64 +137,4 @@ func (l *lab) addresses(first int) (all []string) {
 		all = append(all, "http://"+l.sites[(first+i)%len(l.sites)].Addr)
 	}
 	return all
-}
-
-// leader is the NATS server that leads the logs' stream.
-func (l *lab) leader() int {
-	var urls []string
-	for _, m := range l.members {
-		urls = append(urls, m.URL())
-	}
-	for end := time.Now().Add(time.Minute); time.Now().Before(end); time.Sleep(50 * time.Millisecond) {
-		c, err := nats.Connect(strings.Join(urls, ","))
-		if err != nil {
-			continue
-		}
-		name := leading(c)
-		c.Close()
-		for i, m := range l.members {
-			if m.Name == name {
-				return i
-			}
-		}
-	}
-	l.t.Fatal("nobody has led the logs' stream for a minute")
-	return 0
-}
-
-func leading(c *nats.Conn) string {
-	js, err := jetstream.New(c)
-	if err != nil {
-		return ""
-	}
-	ctx, cancel := context.WithTimeout(context.Background(), time.Second)
-	defer cancel()
-	s, err := js.Stream(ctx, "QL")
-	if err != nil || s.CachedInfo().Cluster == nil {
-		return ""
-	}
-	return s.CachedInfo().Cluster.Leader
-}
-
-// What can happen. Each does it to a server, and returns how it is undone.
-
-func (l *lab) killSite(i int) (undo func()) {
-	l.servers[i].Kill()
-	return func() { l.servers[i] = role(l.t, siteRole, l.sites[i]) }
-}
-
-func (l *lab) killMember(i int) (undo func()) {
-	l.nats[i].Kill()
-	return func() { l.nats[i] = role(l.t, memberRole, l.members[i]) }
-}
-
-func (l *lab) freezeMember(i int) (undo func()) {
-	_ = l.nats[i].Process.Signal(syscall.SIGSTOP)
-	return func() { _ = l.nats[i].Process.Signal(syscall.SIGCONT) }
-}
-
-// cutOff parts a NATS server from the others. Its clients still reach it.
-func (l *lab) cutOff(i int) (undo func()) {
-	l.gates.Part(i, true)
-	return func() { l.gates.Part(i, false) }
 }

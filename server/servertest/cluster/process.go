@@ -1,3 +1,4 @@
+// Package cluster runs servers in processes of their own on this machine, for `make cluster` and for tests that inject faults.
 package cluster
 
 import (

@@ -1,4 +1,4 @@
-package cluster
+package cluster_test
 
 import (
 	"context"
@@ -11,16 +11,13 @@ import (
 	"quorumlab/protocols/play/roomlog"
 	"quorumlab/server/rooms/guest"
 	"quorumlab/server/rooms/wire"
+	"quorumlab/server/servertest/cluster/clustertest"
 )
 
 func TestWhoComesToAServerReadsAllThatItHasSaid(t *testing.T) {
 	t.Parallel()
-	addrs, err := Free(1)
-	if err != nil {
-		t.Fatal(err)
-	}
-	l := &lab{t: t, sites: []site{{Addr: addrs[0], Dir: t.TempDir()}}}
-	role(t, siteRole, l.sites[0])
+	l := &lab{t: t, sites: []site{{Addr: clustertest.FreeAddress(t), Dir: t.TempDir()}}}
+	l.sites[0].start(t)
 	c := l.class(roomlog.LatestVersion)
 	var readers sync.WaitGroup
 	for i := range 4 {
@@ -46,7 +43,7 @@ func TestWhatCannotBeKeptIsRefusedAndNotHalfDone(t *testing.T) {
 	}
 	l := newLab(t)
 	c := l.class(roomlog.LatestVersion)
-	back := []func(){l.freezeMember(0), l.freezeMember(1)} // the third can't keep anything alone
+	l.standby.Kill() // the primary commits nothing without it
 	opening := wire.Opening{Name: "Eve", Scenario: sample}
 	if _, err := guest.Open(t.Context(), l.addresses(0)[0], opening); err == nil {
 		t.Error("a room was opened that can't be kept")
@@ -58,17 +55,15 @@ func TestWhatCannotBeKeptIsRefusedAndNotHalfDone(t *testing.T) {
 	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Second)
 	defer cancel()
 	if out, err := c.teacher.Do(ctx, roomlog.Entry{Is: "speed", Num: 1, Den: 5}); err == nil && out.N > 0 {
-		t.Errorf("entry %d was acknowledged without a majority", out.N)
+		t.Errorf("entry %d was acknowledged without the standby", out.N)
 	}
 	for _, a := range c.authors {
 		if a.acked.Load() > since {
 			t.Errorf("author %d was told that an act is saved", a.id)
 		}
 	}
-	for _, undo := range back {
-		undo()
-	}
-	c.well("with a majority again")
+	l.check(l.standby.Start())
+	c.well("with the standby again")
 	pass, err := guest.Join(t.Context(), l.addresses(2)[0], c.pass.Code, "Eve")
 	if err != nil {
 		t.Errorf("who was refused can't join later: %v", err)

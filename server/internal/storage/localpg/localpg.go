@@ -37,7 +37,7 @@ const (
 	startTime = time.Minute
 )
 
-// A Server is one PostgreSQL instance. Addr, URL and Exec are safe for concurrent use; its other methods are not.
+// A Server is one PostgreSQL instance. Addr, URL, Exec and Set are safe for concurrent use; its other methods are not.
 type Server struct {
 	Addr string // host:port, the same after a restart
 
@@ -52,25 +52,43 @@ type Server struct {
 
 // New creates a server and starts it. Each setting is a line of postgresql.conf.
 func New(settings ...string) (*Server, error) {
-	return create(rand.Text(), settings, func(s *Server) error {
+	return create(rand.Text(), func(s *Server) error {
 		file := filepath.Join(s.dir, "password")
 		if err := s.WriteFile(file, []byte(s.password)); err != nil {
 			return err
 		}
-		return s.run("initdb", "--no-sync", "--auth=scram-sha-256", "--username="+superuser, "--pwfile="+file, "--locale=C", "--encoding=UTF8", s.data())
+		err := s.run("initdb", "--no-sync", "--auth=scram-sha-256", "--username="+superuser, "--pwfile="+file, "--locale=C", "--encoding=UTF8", s.data())
+		if err != nil {
+			return err
+		}
+		return s.WriteFile(filepath.Join(s.data(), "postgresql.conf"), []byte(baseSettings+strings.Join(settings, "\n")))
 	})
 }
 
-// Standby starts a streaming replica of s. It is asynchronous until the primary's synchronous_standby_names has its name.
-func (s *Server) Standby(name string) (*Server, error) {
-	return create(s.password, nil, func(standby *Server) error {
-		return standby.run("pg_basebackup", "--no-sync", "--checkpoint=fast", "--write-recovery-conf", "--pgdata="+standby.data(),
-			"--dbname=postgres://"+superuser+"@"+s.Addr+"/postgres?sslmode=disable&application_name="+name)
-	})
+// Standby starts a streaming replica of s, with the same settings. It is synchronous if synchronous_standby_names matches "standby".
+func (s *Server) Standby() (*Server, error) {
+	return create(s.password, func(standby *Server) error { return standby.copyFrom(s) })
+}
+
+// Rejoin replaces the data of a former primary with that of the new one, and starts it as a standby.
+func (s *Server) Rejoin(primary *Server) error {
+	s.Kill()
+	if err := os.RemoveAll(s.data()); err != nil {
+		return err
+	}
+	if err := s.copyFrom(primary); err != nil {
+		return err
+	}
+	return s.Start()
+}
+
+func (s *Server) copyFrom(primary *Server) error {
+	return s.run("pg_basebackup", "--no-sync", "--checkpoint=fast", "--write-recovery-conf", "--pgdata="+s.data(),
+		"--dbname=postgres://"+superuser+"@"+primary.Addr+"/postgres?sslmode=disable&application_name=standby")
 }
 
 // create starts a server on the data directory that fill makes.
-func create(password string, settings []string, fill func(*Server) error) (_ *Server, err error) {
+func create(password string, fill func(*Server) error) (_ *Server, err error) {
 	bin, err := Find()
 	if err != nil {
 		return nil, err
@@ -97,9 +115,6 @@ func create(password string, settings []string, fill func(*Server) error) (_ *Se
 	if err := fill(s); err != nil {
 		return nil, err
 	}
-	if err := s.WriteFile(filepath.Join(s.data(), "postgresql.conf"), []byte(baseSettings+strings.Join(settings, "\n"))); err != nil {
-		return nil, err
-	}
 	return s, s.Start()
 }
 
@@ -107,7 +122,7 @@ func create(password string, settings []string, fill func(*Server) error) (_ *Se
 func (s *Server) Dir() string { return s.dir }
 
 // Log is the file with the server's output.
-func (s *Server) Log() string { return filepath.Join(s.dir, "log") }
+func (s *Server) Log() string { return filepath.Join(s.dir, "postgres.log") }
 
 func (s *Server) data() string { return filepath.Join(s.dir, "data") }
 
@@ -125,6 +140,11 @@ func (s *Server) URL(database string, addrs ...string) string {
 		addrs = []string{s.Addr}
 	}
 	return fmt.Sprintf("postgres://%s:%s@%s/%s?sslmode=disable", superuser, s.password, strings.Join(addrs, ","), database)
+}
+
+// URLAndPassword is like [Server.URL], but keeps the password out of the URL.
+func (s *Server) URLAndPassword(database string) (url, password string) {
+	return strings.Replace(s.URL(database), ":"+s.password, "", 1), s.password
 }
 
 // Exec runs SQL in a database, and returns the first value of the last result, or "" if that has no rows.
@@ -212,6 +232,19 @@ func (s *Server) Exited() <-chan struct{} { return s.exited }
 
 // Promote makes a standby the primary, and waits until it accepts writes.
 func (s *Server) Promote() error { return s.run("pg_ctl", "promote", "--wait", "--pgdata="+s.data()) }
+
+// Set changes a setting, and returns once new connections have it. The value is as SHOW prints it.
+func (s *Server) Set(ctx context.Context, name, value string) error {
+	if _, err := s.Exec(ctx, "postgres", fmt.Sprintf("ALTER SYSTEM SET %s = '%s'", name, value)); err != nil {
+		return err
+	}
+	for {
+		got, err := s.Exec(ctx, "postgres", "SELECT pg_reload_conf(); SHOW "+name)
+		if got == value || err != nil {
+			return err
+		}
+	}
+}
 
 // Close kills the server and removes its directory.
 func (s *Server) Close() {

@@ -59,6 +59,20 @@ func Server(t testing.TB, settings ...string) *localpg.Server {
 	return server
 }
 
+// Standby starts a standby of a server. With the setting [Synchronous], the primary commits nothing without it.
+func Standby(t testing.TB, primary *localpg.Server) *localpg.Server {
+	t.Helper()
+	standby, err := primary.Standby()
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(standby.Close)
+	return standby
+}
+
+// Synchronous is the setting that makes a server wait for its [Standby].
+const Synchronous = "synchronous_standby_names = '*'"
+
 func database(t testing.TB) (*localpg.Server, string) {
 	t.Helper()
 	prereq.Require(t, Installed)
