@@ -11,9 +11,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/nats-io/nats.go"
-	"github.com/nats-io/nats.go/jetstream"
-
 	"quorumlab/server/rooms/journal"
 	"quorumlab/server/rooms/wire"
 )
@@ -104,35 +101,12 @@ func TestARoomAsOldAsRoomsMayBeEndsAsAWholeWithAWordToWhoIsThere(t *testing.T) {
 	}
 }
 
-// What the store removes by itself because of its age it removes piece by piece: the beginning of a log, then what leads to it.
-func TestTheStoreForgetsNothingOfARoomBeforeItEnds(t *testing.T) {
+func TestARoomWhoseRecordIsGoneHasEnded(t *testing.T) {
 	t.Parallel()
-	o := natsOptions(t)
-	outer(t, o)
-	s := open(t, func(c *Config) { c.Journal.URL = natsURL(o) })
+	s := open(t, nil)
 	pass := s.opened()
 	s.enter(pass).has(2)
-
-	c, err := nats.Connect(natsURL(o))
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer c.Close()
-	js, err := jetstream.New(c)
-	if err != nil {
-		t.Fatal(err)
-	}
-	streams := js.ListStreams(t.Context())
-	for i := range streams.Info() {
-		if age := i.Config.MaxAge; age != 0 {
-			t.Errorf("%s forgets what is %v old, and only the sweep may delete", i.Config.Name, age)
-		}
-	}
-	beside, err := js.KeyValue(t.Context(), "ql-rooms")
-	if err == nil {
-		err = beside.Purge(t.Context(), "room."+pass.Room+"."+recordName) // as when this server was off for too long
-	}
-	if err := errors.Join(err, streams.Err()); err != nil {
+	if err := s.h.journal.Rooms().Forget(t.Context(), pass.Room, recordName); err != nil {
 		t.Fatal(err)
 	}
 	late := s.dial()

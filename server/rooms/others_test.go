@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/gorilla/websocket"
-	"github.com/nats-io/nats-server/v2/server"
 
+	"quorumlab/server/internal/storage/pgtest"
 	"quorumlab/server/rooms/journal"
 	"quorumlab/server/rooms/wire"
 )
@@ -20,28 +20,11 @@ func pair(t *testing.T) (a, b *site) { t.Helper(); return pairOf(t, "one", "one"
 // pairOf is pair for servers whose engines differ.
 func pairOf(t *testing.T, ofA, ofB stamped) (a, b *site) {
 	t.Helper()
-	url := logStore(t)
+	url := pgtest.URL(t)
 	with := func(e stamped) func(*Config) {
 		return func(c *Config) { c.Engines, c.Journal = e, journal.Config{URL: url, Log: c.Log} }
 	}
 	return open(t, with(ofA)), open(t, with(ofB))
-}
-
-// logStore is one that servers share.
-func logStore(t *testing.T) (url string) {
-	t.Helper()
-	store, err := server.NewServer(&server.Options{
-		Host: "127.0.0.1", Port: -1, JetStream: true, StoreDir: t.TempDir(), SyncAlways: true, NoSigs: true, NoLog: true,
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	store.Start()
-	t.Cleanup(func() { store.Shutdown(); store.WaitForShutdown() })
-	if !store.ReadyForConnections(10 * time.Second) {
-		t.Fatal("the log store did not start")
-	}
-	return store.ClientURL()
 }
 
 func TestTwoServersOfOneRoomGiveTheSameLogAndKnowWhoIsWhere(t *testing.T) {

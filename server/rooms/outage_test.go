@@ -1,55 +1,22 @@
 package rooms
 
 import (
-	"net"
 	"net/http"
-	"net/netip"
-	"strconv"
 	"sync"
 	"testing"
-	"time"
 
-	"github.com/nats-io/nats-server/v2/server"
-	"github.com/nats-io/nats.go"
-	"github.com/nats-io/nats.go/jetstream"
-
+	"quorumlab/server/internal/storage/pgtest"
 	"quorumlab/server/rooms/wire"
-	"quorumlab/server/servertest/cluster/clustertest"
 )
 
-func natsOptions(t *testing.T) *server.Options {
-	port := int(netip.MustParseAddrPort(clustertest.FreeAddress(t)).Port())
-	return &server.Options{Host: "127.0.0.1", Port: port, JetStream: true, StoreDir: t.TempDir(), SyncAlways: true, NoSigs: true, NoLog: true}
-}
-
-func natsURL(o *server.Options) string {
-	return "nats://" + net.JoinHostPort(o.Host, strconv.Itoa(o.Port))
-}
-
-// outer runs a NATS server until the returned function is called or the test ends.
-func outer(t *testing.T, o *server.Options) (end func()) {
-	t.Helper()
-	n, err := server.NewServer(o.Clone())
-	if err != nil {
-		t.Fatal(err)
-	}
-	n.Start()
-	end = sync.OnceFunc(func() { n.Shutdown(); n.WaitForShutdown() })
-	t.Cleanup(end)
-	if !n.ReadyForConnections(5 * time.Second) {
-		t.Fatal("the NATS server did not start")
-	}
-	return end
-}
-
-func TestRequestsWaitWhileTheLogServersRestart(t *testing.T) {
+func TestRequestsWaitWhileTheDatabaseIsAway(t *testing.T) {
 	t.Parallel()
-	o := natsOptions(t)
-	end := outer(t, o)
-	s := open(t, func(c *Config) { c.Journal.URL = natsURL(o) })
+	url, _, gate := pgtest.Gated(t)
+	s := open(t, onPostgres(url))
 	pass := s.opened()
 	teacher := s.enter(pass)
-	end()
+	gate.Cut(true)
+	s.until("the server notices", func() bool { return s.h.Ready() != nil })
 	var all, began sync.WaitGroup
 	for what, ask := range map[string]func() (wire.Refusal, int){
 		"joining": func() (wire.Refusal, int) {
@@ -82,7 +49,7 @@ func TestRequestsWaitWhileTheLogServersRestart(t *testing.T) {
 		})
 	}
 	began.Wait()
-	outer(t, o)
+	gate.Cut(false)
 	all.Wait()
 	teacher.do(`"is":"play"`)
 	teacher.hearOwn()
@@ -90,30 +57,12 @@ func TestRequestsWaitWhileTheLogServersRestart(t *testing.T) {
 
 func TestARoomReportsAFullLogStoreAndResumesWhenThereIsSpace(t *testing.T) {
 	t.Parallel()
-	o := natsOptions(t)
-	o.JetStreamMaxStore = 4 << 20
-	outer(t, o)
-	s := open(t, func(c *Config) { c.Journal.URL = natsURL(o) })
+	url := pgtest.URL(t)
+	s := open(t, onPostgres(url))
 	pass := s.opened()
 	teacher := s.enter(pass)
 	teacher.has(2)
-	c, err := nats.Connect(natsURL(o))
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(c.Close)
-	js, err := jetstream.New(c)
-	if err == nil {
-		_, err = js.CreateStream(t.Context(), jetstream.StreamConfig{Name: "OTHER", Subjects: []string{"other"}})
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	for size := 512 << 10; size > 0; {
-		if _, err := js.Publish(t.Context(), "other", make([]byte, size)); err != nil {
-			size /= 2
-		}
-	}
+	free := pgtest.Fill(t, url)
 	state := func(is string) {
 		t.Helper()
 		for {
@@ -133,9 +82,7 @@ func TestARoomReportsAFullLogStoreAndResumesWhenThereIsSpace(t *testing.T) {
 		t.Errorf("joining: %d %+v", status, no)
 	}
 	s.enterAs(wire.Hello{M: "hello", V: 1, Code: pass.Code}).has(2) // the existing log is still readable
-	if err := js.DeleteStream(t.Context(), "OTHER"); err != nil {
-		t.Fatal(err)
-	}
+	free()
 	state(wire.Well)
 	teacher.do(`"is":"play"`)
 	teacher.hearOwn()

@@ -1,17 +1,15 @@
 package rooms
 
 import (
-	"net"
 	"net/http"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 
 	"github.com/gorilla/websocket"
 
 	"quorumlab/protocols/sim"
-	"quorumlab/server/rooms/journal"
+	"quorumlab/server/internal/storage/pgtest"
 	"quorumlab/server/rooms/wire"
 )
 
@@ -132,56 +130,13 @@ func (c *client) drives() (lines []string) {
 	return slices.Clip(lines)
 }
 
-// stallingProxy forwards traffic between the rooms and their log store, except while held is locked.
-func stallingProxy(t *testing.T, store string) (address string, held *sync.Mutex) {
-	t.Helper()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(func() { l.Close() })
-	held = new(sync.Mutex)
-	pass := func(to, from net.Conn) {
-		defer to.Close()
-		b := make([]byte, 32<<10)
-		for {
-			n, err := from.Read(b)
-			if err != nil {
-				return
-			}
-			held.Lock()
-			_, err = to.Write(b[:n])
-			held.Unlock()
-			if err != nil {
-				return
-			}
-		}
-	}
-	go func() {
-		for {
-			here, err := l.Accept()
-			if err != nil {
-				return
-			}
-			there, err := net.Dial("tcp", store)
-			if err != nil {
-				here.Close()
-				return
-			}
-			go pass(there, here)
-			go pass(here, there)
-		}
-	}()
-	return "nats://" + l.Addr().String(), held
-}
-
 func TestStalledWritesAreReportedAndActionsApplyAfterward(t *testing.T) {
 	t.Parallel()
-	address, held := stallingProxy(t, strings.TrimPrefix(logStore(t), "nats://"))
-	s := open(t, func(c *Config) { c.Journal = journal.Config{URL: address, Log: c.Log} })
+	url, _, gate := pgtest.Gated(t)
+	s := open(t, onPostgres(url))
 	pass := s.opened()
 	teacher, ben := s.enter(pass), s.enter(s.joined(pass.Code, "Ben"))
-	held.Lock()
+	gate.Shut(true)
 	teacher.do(`"is":"act","do":"crash n1"`)
 	state := func(is string) {
 		t.Helper()
@@ -193,7 +148,7 @@ func TestStalledWritesAreReportedAndActionsApplyAfterward(t *testing.T) {
 		}
 	}
 	state(wire.Saving)
-	held.Unlock()
+	gate.Shut(false)
 	state(wire.Well)
 	ben.has(4)
 	if acts := ben.room.Acts(0); len(acts) != 1 {

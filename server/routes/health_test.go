@@ -11,11 +11,8 @@ import (
 	"testing"
 	"time"
 
-	natsd "github.com/nats-io/nats-server/v2/server"
-	"github.com/nats-io/nats.go"
-	"github.com/nats-io/nats.go/jetstream"
-
 	"quorumlab/protocols/all"
+	"quorumlab/server/internal/storage/pgtest"
 	"quorumlab/server/rooms"
 	"quorumlab/server/rooms/journal"
 )
@@ -41,46 +38,20 @@ func ownDisk(t *testing.T) store {
 	}
 }
 
-// externalNATS returns a store on a NATS server with 4 MiB of storage in total.
-func externalNATS(t *testing.T) store {
-	n, err := natsd.NewServer(&natsd.Options{
-		Host: "127.0.0.1", Port: -1, JetStream: true, JetStreamMaxStore: 4 << 20, StoreDir: t.TempDir(), SyncAlways: true, NoSigs: true, NoLog: true,
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	n.Start()
-	t.Cleanup(func() { n.Shutdown(); n.WaitForShutdown() })
-	if !n.ReadyForConnections(10 * time.Second) {
-		t.Fatal("the log store did not start")
-	}
-	c, err := nats.Connect(n.ClientURL())
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(c.Close)
-	js, err := jetstream.New(c)
-	if err != nil {
-		t.Fatal(err)
-	}
+// postgres returns a store on PostgreSQL.
+func postgres(t *testing.T) store {
+	url := pgtest.URL(t)
+	var free func()
 	return store{
-		journal.Config{URL: n.ClientURL()},
-		func() error {
-			_, err := js.CreateStream(t.Context(), jetstream.StreamConfig{Name: "OTHER", Subjects: []string{"other"}})
-			for size := 512 << 10; err == nil && size > 0; {
-				if _, full := js.Publish(t.Context(), "other", make([]byte, size)); full != nil {
-					size /= 2
-				}
-			}
-			return err
-		},
-		func() error { return js.DeleteStream(t.Context(), "OTHER") },
+		journal.Config{URL: url},
+		func() error { free = pgtest.Fill(t, url); return nil },
+		func() error { free(); return nil },
 	}
 }
 
 func TestReadinessFailsWhileTheStoreIsFullButPagesAreStillServed(t *testing.T) {
 	t.Parallel()
-	for name, make := range map[string]func(*testing.T) store{"the server's own disk": ownDisk, "a NATS server": externalNATS} {
+	for name, make := range map[string]func(*testing.T) store{"the server's own disk": ownDisk, "PostgreSQL": postgres} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			kept := make(t)

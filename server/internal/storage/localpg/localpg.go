@@ -134,6 +134,14 @@ func (s *Server) WriteFile(path string, content []byte) error {
 	return handOver(path)
 }
 
+// Mkdir makes a directory that belongs to the server's user.
+func (s *Server) Mkdir(path string) error {
+	if err := os.Mkdir(path, 0o700); err != nil {
+		return err
+	}
+	return handOver(path)
+}
+
 // URL connects to a database as the superuser. Any addrs replace the server's own, as for a proxy or a list of hosts.
 func (s *Server) URL(database string, addrs ...string) string {
 	if len(addrs) == 0 {
@@ -147,9 +155,14 @@ func (s *Server) URLAndPassword(database string) (url, password string) {
 	return strings.Replace(s.URL(database), ":"+s.password, "", 1), s.password
 }
 
-// Exec runs SQL in a database, and returns the first value of the last result, or "" if that has no rows.
+// Exec runs SQL in one of the server's databases, as the function [Exec] does.
 func (s *Server) Exec(ctx context.Context, database, sql string) (string, error) {
-	conn, err := pgconn.Connect(ctx, s.URL(database))
+	return Exec(ctx, s.URL(database), sql)
+}
+
+// Exec runs SQL on a new connection, and returns the first value of the last result, or "" if that has no rows.
+func Exec(ctx context.Context, url, sql string) (string, error) {
+	conn, err := pgconn.Connect(ctx, url)
 	if err != nil {
 		return "", err
 	}

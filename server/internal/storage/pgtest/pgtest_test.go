@@ -9,19 +9,14 @@ import (
 	"testing"
 	"time"
 
-	"github.com/jackc/pgx/v5/pgconn"
-
 	"quorumlab/protocols/enginetest/prereq"
+	"quorumlab/server/internal/storage/localpg"
 	"quorumlab/server/internal/storage/pgtest"
 )
 
 func run(t *testing.T, url, sql string) error {
-	conn, err := pgconn.Connect(t.Context(), url)
-	if err != nil {
-		return err
-	}
-	defer conn.Close(t.Context())
-	return conn.Exec(t.Context(), sql).Close()
+	_, err := localpg.Exec(t.Context(), url, sql)
+	return err
 }
 
 func TestEachDatabaseIsEmpty(t *testing.T) {
