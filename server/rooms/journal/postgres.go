@@ -4,157 +4,157 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"log/slog"
 	"slices"
-	"strings"
 	"sync/atomic"
 	"time"
 
-	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
-	"github.com/jackc/pgx/v5/pgxpool"
-)
-
-const (
-	aliveTime   = 2 * time.Second // of silence until the server is pinged, and for its answer
-	connections = 8
 )
 
 // postgres is a database that any number of servers share.
+//
+// PostgreSQL shows a commit before its synchronous standby has it if the wait for the standby is cancelled, or if the primary restarts.
+// A failover would then lose what a reader, or a retry, has already seen. So the journal uses the database only through a [link], which
+// begins with a commit of its own: once the standby has that, it has every earlier one. A commit with an unknown outcome ends the link.
+//
+//	postgres_link.go      finding the primary, and noticing that it is gone
+//	postgres_session.go   one attempt at a transaction
+//	postgres_settings.go  the URL, and the settings that are refused
+//	postgres_listen.go    live messages between servers
 type postgres struct {
 	journal *Journal
-	pool    *pgxpool.Pool
+	link    atomic.Pointer[link]  // the latest, which may have ended
+	problem atomic.Pointer[error] // why there is no newer one
+	full    atomic.Bool
+	warned  atomic.Bool // of an asynchronous standby
 	told    chan notice
-	link    atomic.Pointer[context.Context] // ends when the listener loses the server
 }
 
+const (
+	retryTime     = 50 * time.Millisecond
+	reconnectTime = 200 * time.Millisecond
+)
+
+// openPostgres waits for a server that is down, but returns an error that only an administrator can fix.
 func openPostgres(ctx context.Context, j *Journal) error {
-	config, err := pgxpool.ParseConfig(j.URL)
-	if err != nil {
-		return err
-	}
-	config.MaxConns = connections
-	config.ConnConfig.ConnectTimeout = aliveTime
-	config.ConnConfig.ValidateConnect = pgconn.ValidateConnectTargetSessionAttrsReadWrite
-	config.ConnConfig.RuntimeParams["idle_in_transaction_session_timeout"] = "3s" // a frozen server must not keep a room locked
-	pool, err := pgxpool.NewWithConfig(j.ctx, config)
-	if err != nil {
-		return err
-	}
-	p := &postgres{journal: j, pool: pool, told: make(chan notice, 4096)}
+	p := &postgres{journal: j, told: make(chan notice, 4096)}
 	j.db = p
-	j.working.Go(p.listen)
+	l, err := p.connect(ctx, isRefusal)
+	if err != nil {
+		return err
+	}
 	j.working.Go(p.talk)
-	return p.transact(ctx, writing, createSchema)
+	j.working.Go(func() {
+		for err := error(nil); err == nil; l, err = p.connect(j.ctx, func(error) bool { return false }) {
+			if p.serve(l); j.ctx.Err() == nil {
+				j.Log.Warn("journal: lost the connection to PostgreSQL", slog.Any("error", context.Cause(l.ctx)))
+			}
+		}
+	})
+	return nil
 }
 
-func createSchema(s session) error {
-	var tables, stored int64
-	if err := s.query(`SELECT pg_advisory_xact_lock(1)`, nil, nil, nil); err != nil {
-		return err
+// connect tries to make a link until ctx ends, or an error is final.
+func (p *postgres) connect(ctx context.Context, final func(error) bool) (*link, error) {
+	for said := ""; ctx.Err() == nil; {
+		l, err := p.findPrimary(ctx)
+		if err == nil {
+			if p.link.Swap(l) != nil {
+				p.journal.Log.Info("journal: reconnected to PostgreSQL", slog.String("host", l.host))
+			}
+			p.problem.Store(nil)
+			return l, nil
+		}
+		if final(err) {
+			return nil, err
+		}
+		p.problem.Store(&err)
+		if ctx.Err() == nil && err.Error() != said {
+			said = err.Error()
+			p.journal.Log.Error("journal: can't use PostgreSQL, retrying", slog.Any("error", err))
+		}
+		if pause(ctx, reconnectTime) != nil {
+			return nil, fmt.Errorf("%w: %w", ErrAway, err)
+		}
 	}
-	if err := s.query(`SELECT count(to_regclass('store'))`, nil, []any{&tables}, nil); err != nil {
-		return err
-	}
-	if tables == 0 {
-		return s.query(strings.ReplaceAll(schema, " BLOB", " BYTEA"), nil, nil, nil)
-	}
-	if err := s.query(`SELECT format FROM store`, nil, []any{&stored}, nil); err != nil {
-		return err
-	}
-	return checkFormat(stored)
+	return nil, context.Cause(ctx)
 }
 
 // transact tries again through a restart or a failover, until ctx ends.
 func (p *postgres) transact(ctx context.Context, m mode, task func(session) error) error {
-	for failure := error(ErrAway); p.journal.ctx.Err() == nil; {
-		if link := p.link.Load(); link != nil && (*link).Err() == nil {
-			attempt, cancel := context.WithCancel(ctx)
-			stop := context.AfterFunc(*link, cancel)
-			s := &pgSession{ctx: attempt, from: p.journal.nonce}
-			err := s.run(p.pool, m, task)
-			stop()
-			cancel()
-			if answer, ok := errors.AsType[*pgconn.PgError](s.failed); ok && answer.Code == "53100" {
-				return ErrStoreFull
-			}
-			if !isTransient(s.failed) {
+	for inDoubt := false; p.journal.ctx.Err() == nil; {
+		l := p.link.Load()
+		failure := context.Cause(l.ctx)
+		if failure == nil {
+			s := &pgSession{link: l, mode: m}
+			err := s.run(ctx, task)
+			inDoubt = inDoubt || s.inDoubt
+			switch failure = s.failed; {
+			case failure == nil:
+				return err
+			case sqlState(failure) == diskFull:
+				p.setFull(true)
+				if !inDoubt {
+					return ErrStoreFull
+				}
+			case !isTransient(failure) && l.ctx.Err() == nil && !inDoubt:
 				return err
 			}
-			failure = s.failed
 		}
-		if pause(ctx, 50*time.Millisecond) != nil {
-			return fmt.Errorf("%w: %w", ErrAway, failure)
+		if pause(ctx, retryTime) != nil {
+			return fmt.Errorf("%w: %w", ErrAway, context.Cause(ctx))
 		}
 	}
 	return ErrClosed
 }
 
+const diskFull = "53100"
+
+// sqlState returns the code of an error that PostgreSQL has sent, or "".
+func sqlState(err error) string {
+	if answer, ok := errors.AsType[*pgconn.PgError](err); ok {
+		return answer.Code
+	}
+	return ""
+}
+
 func isTransient(err error) bool {
-	if answer, ok := errors.AsType[*pgconn.PgError](err); ok { // connection, transaction state, deadlock, resources, shutdown
-		return slices.Contains([]string{"08", "25", "40", "53", "55", "57"}, answer.Code[:2])
-	}
-	return err != nil
+	code := sqlState(err) // the classes are connection, transaction state, deadlock, resources, lock timeout and shutdown
+	return len(code) < 2 || slices.Contains([]string{"08", "25", "40", "53", "55", "57"}, code[:2])
 }
 
-// A pgSession is one attempt at a transaction.
-type pgSession struct {
-	ctx    context.Context
-	from   string
-	tx     pgx.Tx
-	failed error // the first error of PostgreSQL or of the connection, as opposed to the task's own
+func (p *postgres) setFull(is bool) {
+	switch {
+	case p.full.Swap(is) == is:
+	case is:
+		p.journal.Log.Error("journal: PostgreSQL's disk is full; add storage")
+	default:
+		p.journal.Log.Info("journal: PostgreSQL's disk has free space again")
+	}
 }
 
-var beginnings = map[mode]string{
-	reading:   `BEGIN ISOLATION LEVEL REPEATABLE READ READ ONLY`,
-	writing:   `BEGIN ISOLATION LEVEL READ COMMITTED`,
-	importing: `BEGIN ISOLATION LEVEL READ COMMITTED; SET LOCAL idle_in_transaction_session_timeout = 0`,
-}
-
-func (s *pgSession) run(pool *pgxpool.Pool, m mode, task func(session) error) (err error) {
-	if s.tx, err = pool.BeginTx(s.ctx, pgx.TxOptions{BeginQuery: beginnings[m]}); err != nil {
-		return s.note(err)
+// health names no host or user, because anyone can read it. The log has those.
+func (p *postgres) health() error {
+	if p.link.Load().ctx.Err() == nil {
+		if p.full.Load() {
+			return ErrStoreFull
+		}
+		return nil
 	}
-	defer s.tx.Rollback(s.ctx)
-	if err := task(s); err != nil {
-		return err
-	}
-	return s.note(s.tx.Commit(s.ctx))
-}
-
-func (s *pgSession) note(err error) error {
-	if s.failed == nil {
-		s.failed = err
-	}
-	return err
-}
-
-func (s *pgSession) query(sql string, args, columns []any, each func() error) error {
-	if columns == nil {
-		_, err := s.tx.Exec(s.ctx, sql, args...)
-		return s.note(err)
-	}
-	rows, err := s.tx.Query(s.ctx, sql, args...)
-	if err != nil {
-		return s.note(err)
-	}
-	defer rows.Close()
-	for err == nil && rows.Next() {
-		if err = rows.Scan(columns...); err == nil && each != nil {
-			err = each()
+	if problem := p.problem.Load(); problem != nil {
+		if unsafe, ok := errors.AsType[unsafeSetting](*problem); ok {
+			return fmt.Errorf("%w: %w", ErrAway, unsafe)
+		}
+		if sqlState(*problem) == diskFull {
+			return ErrStoreFull
 		}
 	}
-	if err != nil {
-		return err
-	}
-	return s.note(rows.Err())
+	return ErrAway
 }
 
-// lock writes the owner's row, so the commit waits for a synchronous standby even if the transaction then only reads.
-func (s *pgSession) lock(bucket, owner string) (now int64, _ error) {
-	err := s.query(`INSERT INTO owners VALUES ($1, $2, 0, 0, 0) ON CONFLICT (bucket, owner) DO UPDATE SET version = owners.version
-		RETURNING CAST(extract(epoch FROM clock_timestamp()) * 1000000 AS BIGINT)`, []any{bucket, owner}, []any{&now}, nil)
-	return now, err
-}
+// close has nothing to do: links end with the journal's context.
+func (p *postgres) close() {}
 
 func (p *postgres) verify(ctx context.Context) (r Report, _ error) {
 	err := p.transact(ctx, reading, func(s session) error {
@@ -201,12 +201,3 @@ func (t *transaction) markIfDamaged(lost Record) error {
 	}
 	return t.put(lost)
 }
-
-func (p *postgres) health() error {
-	if link := p.link.Load(); link == nil || (*link).Err() != nil {
-		return ErrAway
-	}
-	return nil
-}
-
-func (p *postgres) close() { p.pool.Close() }

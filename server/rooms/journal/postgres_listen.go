@@ -5,7 +5,6 @@ import (
 	"encoding/base64"
 	"encoding/json"
 	"fmt"
-	"log/slog"
 	"slices"
 	"strings"
 	"time"
@@ -41,7 +40,7 @@ func (n notice) parts() (parts []string) {
 }
 
 func (s *pgSession) announce(room string, m stored) error {
-	n := notice{From: s.from, Room: room, Seq: m.seq, Stamp: m.stamp, Previous: m.previous, Body: m.body}
+	n := notice{From: s.link.db.journal.nonce, Room: room, Seq: m.seq, Stamp: m.stamp, Previous: m.previous, Body: m.body}
 	return s.query(notifySQL, []any{n.parts()}, nil, nil)
 }
 
@@ -56,8 +55,8 @@ func (p *postgres) talk() {
 	for ctx := p.journal.ctx; ; {
 		select {
 		case n := <-p.told:
-			soon, cancel := context.WithTimeout(ctx, aliveTime)
-			_, _ = p.pool.Exec(soon, notifySQL, n.parts()) // whatever lasts is said again
+			soon, cancel := context.WithTimeout(ctx, answerTime)
+			_, _ = p.link.Load().writes.Exec(soon, notifySQL, n.parts()) // whatever lasts is said again
 			cancel()
 		case <-ctx.Done():
 			return
@@ -65,44 +64,29 @@ func (p *postgres) talk() {
 	}
 }
 
-func (p *postgres) listen() {
-	for said := ""; ; {
-		err := p.listenOnce()
-		if pause(p.journal.ctx, 250*time.Millisecond) != nil {
-			return
-		}
-		if err.Error() != said {
-			said = err.Error()
-			p.journal.Log.Warn("journal: no connection to PostgreSQL, retrying", slog.Any("error", err))
-		}
+func (l *link) startListening(ctx context.Context, config *pgx.ConnConfig) (err error) {
+	if l.listener, err = pgx.ConnectConfig(ctx, config); err != nil {
+		return err
 	}
+	return within(ctx, answerTime, func(ctx context.Context) error {
+		_, err := l.listener.Exec(ctx, `SET `+unreadSQL+`LISTEN quorumlab`)
+		return err
+	})
 }
 
-func (p *postgres) listenOnce() error {
-	j := p.journal
-	link, lose := context.WithCancel(j.ctx)
-	defer lose()
-	conn, err := pgx.ConnectConfig(link, p.pool.Config().ConnConfig)
-	if err != nil {
-		return err
-	}
-	defer conn.PgConn().Conn().Close()
-	within := func(do func(context.Context) error) error {
-		ctx, cancel := context.WithTimeout(link, aliveTime)
-		defer cancel()
-		return do(ctx)
-	}
-	if err := within(func(ctx context.Context) error { _, err := conn.Exec(ctx, `LISTEN quorumlab`); return err }); err != nil {
-		return err
-	}
-	p.pool.Reset() // its connections may lead to the former primary
-	p.link.Store(&link)
-	j.lookAll()
+func within(ctx context.Context, limit time.Duration, do func(context.Context) error) error {
+	ctx, cancel := context.WithTimeout(ctx, limit)
+	defer cancel()
+	return do(ctx)
+}
+
+// listen delivers notices until the server stops answering.
+func (l *link) listen() error {
 	for text := []byte(nil); ; {
 		var got *pgconn.Notification
-		err := within(func(ctx context.Context) (err error) { got, err = conn.WaitForNotification(ctx); return err })
+		err := within(l.ctx, quietTime, func(ctx context.Context) (err error) { got, err = l.listener.WaitForNotification(ctx); return err })
 		if pgconn.Timeout(err) {
-			err = within(conn.Ping)
+			err = within(l.ctx, answerTime, l.listener.Ping)
 		}
 		if err != nil {
 			return err
@@ -112,7 +96,7 @@ func (p *postgres) listenOnce() error {
 		}
 		left, part, _ := strings.Cut(got.Payload, " ")
 		if text, err = base64.StdEncoding.AppendDecode(text, []byte(part)); err != nil || left == "0" {
-			p.deliver(text)
+			l.db.deliver(text)
 			text = nil
 		}
 	}

@@ -15,7 +15,12 @@ const (
 )
 
 // Space returns ErrStoreFull if the store is out of space, apart from its reserve.
-func (j *Journal) Space() error { return j.needFree(disk.Reserve) }
+func (j *Journal) Space() error {
+	if j.URL != "" && j.db.health() == ErrStoreFull {
+		return ErrStoreFull
+	}
+	return j.needFree(disk.Reserve)
+}
 
 // SpaceForNew is [Journal.Space] for something new, such as a room.
 func (j *Journal) SpaceForNew() error { return j.Space() }

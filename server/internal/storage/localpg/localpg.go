@@ -18,6 +18,7 @@ import (
 
 	"github.com/jackc/pgx/v5/pgconn"
 
+	"quorumlab/server/internal/storage/disk"
 	"quorumlab/server/servertest/cluster"
 )
 
@@ -29,6 +30,7 @@ shared_buffers = 32MB
 max_connections = 400
 jit = off
 log_checkpoints = off
+wal_keep_size = 128MB
 wal_retrieve_retry_interval = 100ms
 `
 
@@ -57,7 +59,8 @@ func New(settings ...string) (*Server, error) {
 		if err := s.WriteFile(file, []byte(s.password)); err != nil {
 			return err
 		}
-		err := s.run("initdb", "--no-sync", "--auth=scram-sha-256", "--username="+superuser, "--pwfile="+file, "--locale=C", "--encoding=UTF8", s.data())
+		err := s.run("initdb", "--no-sync", "--auth=scram-sha-256", "--username="+superuser, "--pwfile="+file,
+			"--locale=C", "--encoding=UTF8", "--wal-segsize=1", s.data())
 		if err != nil {
 			return err
 		}
@@ -98,7 +101,7 @@ func create(password string, fill func(*Server) error) (_ *Server, err error) {
 		return nil, err
 	}
 	s := &Server{Addr: addrs[0], bin: bin, password: password}
-	if s.dir, err = os.MkdirTemp("", "quorumlab-postgres-"); err != nil {
+	if s.dir, err = os.MkdirTemp(tempDir(), "quorumlab-postgres-"); err != nil {
 		return nil, err
 	}
 	if s.janitor, err = startJanitor(s.dir); err != nil {
@@ -116,6 +119,15 @@ func create(password string, fill func(*Server) error) (_ *Server, err error) {
 		return nil, err
 	}
 	return s, s.Start()
+}
+
+// tempDir prefers Linux's file system in memory, where syncs cost nothing, unless it is small or TMPDIR is set.
+func tempDir() string {
+	const memory = "/dev/shm"
+	if free, _ := disk.Free(memory); free > 4<<30 && os.Getenv("TMPDIR") == "" {
+		return memory
+	}
+	return os.TempDir()
 }
 
 // Dir is the server's temporary directory. The data directory is its folder "data".
@@ -188,7 +200,7 @@ func (s *Server) run(program string, args ...string) error {
 	}
 	out, err := cmd.CombinedOutput()
 	if errors.Is(err, os.ErrPermission) {
-		return fmt.Errorf("%w; under root, PostgreSQL runs as the user nobody, who needs access to %s and %s", err, s.bin, os.TempDir())
+		return fmt.Errorf("%w; under root, PostgreSQL runs as the user nobody, who needs access to %s and %s", err, s.bin, s.dir)
 	} else if err != nil {
 		return fmt.Errorf("%s: %w\n%s", program, err, out)
 	}
