@@ -66,7 +66,7 @@ func (s *site) rawPost(path string, body any) (status int, answer string) {
 func (s *site) documents(room string) (all string) {
 	s.t.Helper()
 	for _, bucket := range []*journal.Bucket{s.h.journal.Rooms(), s.h.journal.Coursework()} {
-		documents, err := bucket.AllLatest(s.t.Context(), room, ">")
+		documents, err := bucket.All(s.t.Context(), room, ">")
 		if err != nil {
 			s.t.Fatal(err)
 		}

@@ -116,7 +116,7 @@ func TestARoomHasTheEnginesWithWhichItWasOpenedAfterAnUpgrade(t *testing.T) {
 
 	// Its week over, nobody needs them any more.
 	s.until("it is kept that somebody was there", func() bool {
-		_, err := s.h.journal.Kept(t.Context(), pass.Room, seenName)
+		_, err := s.h.journal.Rooms().Get(t.Context(), pass.Room, seenName)
 		return err == nil
 	})
 	c.Close()

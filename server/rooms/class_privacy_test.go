@@ -195,7 +195,7 @@ func TestDeletingAStudentOrAClassLeavesNothing(t *testing.T) {
 	c.work("draft", c.homework, laptop, "Private draft")
 	c.do("remove", classes.Request{Student: c.ana.row})
 
-	text, _, err := c.h.journal.Coursework().Revision(t.Context(), classes.Owner(c.ID), "column."+c.past.Room+".0")
+	text, err := c.h.journal.Coursework().Get(t.Context(), classes.Owner(c.ID), "column."+c.past.Room+".0")
 	if err != nil {
 		t.Fatal(err)
 	}

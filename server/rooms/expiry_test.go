@@ -1,7 +1,6 @@
 package rooms
 
 import (
-	"errors"
 	"net/http"
 	"os"
 	"os/exec"
@@ -21,7 +20,7 @@ func TestARoomIsKeptForAWeekAfterItsLastVisitorAndThenGone(t *testing.T) {
 	empty, used := s.opened(), s.opened()
 	c := s.enter(used)
 	s.until("it is kept that somebody was there", func() bool {
-		_, err := s.h.journal.Kept(t.Context(), used.Room, seenName)
+		_, err := s.h.journal.Rooms().Get(t.Context(), used.Room, seenName)
 		return err == nil
 	})
 	sweep := func(after time.Duration) {
@@ -74,7 +73,7 @@ func TestARoomAsOldAsRoomsMayBeEndsAsAWholeWithAWordToWhoIsThere(t *testing.T) {
 	}
 	ages(warnTime)
 	last := time.Now().Add(oldestTime)
-	if err := s.h.journal.Keep(t.Context(), pass.Room, seenName, strconv.AppendInt(nil, last.Unix(), 10)); err != nil {
+	if err := s.h.journal.Rooms().Put(t.Context(), pass.Room, seenName, strconv.AppendInt(nil, last.Unix(), 10)); err != nil {
 		t.Fatal(err)
 	}
 	s.sweepAt(last.Add(-time.Minute), 0)

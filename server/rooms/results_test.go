@@ -222,7 +222,7 @@ func (c classroom) stored(p int) (found []string) {
 		}
 	}
 	for _, name := range []string{tryName(1, p), attemptName(1, p)} {
-		if _, err := c.h.journal.Latest(c.t.Context(), c.pass.Room, name); err != journal.ErrNothing {
+		if _, err := c.h.journal.Rooms().Get(c.t.Context(), c.pass.Room, name); err != journal.ErrNothing {
 			found = append(found, name)
 		}
 	}

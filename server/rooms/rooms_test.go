@@ -58,6 +58,7 @@ func open(t testing.TB, change func(*Config)) *site {
 	if change != nil {
 		change(&c)
 	}
+	chooseDatabase(t, &c.Journal)
 	h := New(c)
 	mux := http.NewServeMux()
 	h.Route(mux)

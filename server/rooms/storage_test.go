@@ -2,9 +2,7 @@ package rooms
 
 import (
 	"crypto/rand"
-	"errors"
 	"fmt"
-	"io"
 	"net/http"
 	"os"
 	"os/exec"
@@ -18,7 +16,6 @@ import (
 	"quorumlab/protocols/play/roomlog"
 	"quorumlab/server/internal/coursework/assignments"
 	"quorumlab/server/internal/storage/admin"
-	"quorumlab/server/rooms/journal"
 	"quorumlab/server/rooms/wire"
 	"quorumlab/server/servertest/cluster/clustertest"
 )
@@ -203,7 +200,7 @@ func TestConcurrentVisitsLeaveTheLatestAsARoomsLastUse(t *testing.T) {
 			})
 		}
 		visits.Wait()
-		used, _, err := s.h.times(pass.Room, record{})
+		used, _, err := s.h.times(t.Context(), pass.Room, record{})
 		if err != nil || used.Unix() != latest.Unix() {
 			t.Fatalf("the last use is %v (%v), want %v", used, err, latest)
 		}
@@ -223,7 +220,7 @@ func TestADeletedRoomsLeftoversAreUnreachableAndSweptAway(t *testing.T) {
 	for _, uptime := range []time.Duration{0, 0, goneTime + day} {
 		s.sweepAt(time.Now(), uptime)
 	}
-	if left, err := s.h.storedRooms(t.Context()); len(left) > 0 || err != nil {
+	if left, err := s.h.journal.RoomIDs(t.Context()); len(left) > 0 || err != nil {
 		t.Errorf("the store has %v, %v", left, err)
 	}
 }
@@ -293,32 +290,4 @@ func TestAttemptsCountTowardARoomsTextAcrossARestart(t *testing.T) {
 		t.Errorf("the attempts have %d bytes", stored)
 	}
 	s.enter(c.pass).writes(`"is":"play"`)
-}
-
-func TestAnExternalStoreIsMigratedAndAdministered(t *testing.T) {
-	t.Parallel()
-	dir, want := unpackReleased(t, "testdata/released-e46bd3e")
-	o := natsOptions(t)
-	o.StoreDir = dir
-	outer(t, o)
-	s := open(t, func(c *Config) { c.Journal.URL, c.KeepWork = natsURL(o), 14*day })
-	for _, e := range want.Exchanges {
-		s.repeat(e)
-	}
-	a := administration{s.h}
-	listing, err := a.List(t.Context(), admin.Request{})
-	if err != nil || len(listing.Items) < 2 {
-		t.Fatalf("the listing is %+v, %v", listing, err)
-	}
-	for _, item := range listing.Items {
-		if _, err := a.Delete(t.Context(), admin.Request{Target: item.ID}); err != nil || item.Bytes == 0 || item.State() != "active" {
-			t.Errorf("deleting %+v: %v", item, err)
-		}
-	}
-	if verdict, err := a.Verify(t.Context(), admin.Request{}); err != nil || !verdict.External || len(verdict.Items) > 0 {
-		t.Errorf("afterward, verifying gives %+v, %v", verdict, err)
-	}
-	if err := a.Backup(t.Context(), io.Discard); !errors.Is(err, journal.ErrExternal) {
-		t.Errorf("a backup: %v", err)
-	}
 }
