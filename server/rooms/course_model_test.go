@@ -345,14 +345,17 @@ func (c *course) checkRoom(r *modelRoom) (fresh int) {
 	}
 	var results wire.Results
 	_, body := c.post("/rooms/results", r.Teacher, &results)
-	damaged := strings.Contains(body, errDamaged.say)
+	intact := r.Names[:min(len(r.Names), len(results.People))]
+	damaged := len(intact) < len(r.Names)
+	if damaged && len(intact) == 0 && !strings.Contains(body, errDamaged.say) {
+		c.t.Fatalf("the room's results are %s", body)
+	}
+	if !slices.EqualFunc(results.People, intact, func(p wire.Person, name string) bool { return p.Name == name }) {
+		c.t.Fatalf("the room's results are %s, want the people %q", body, r.Names)
+	}
 	if damaged && !r.Damaged {
 		r.Damaged = true
 		return 1
-	}
-	samePeople := slices.EqualFunc(results.People, r.Names, func(p wire.Person, name string) bool { return p.Name == name })
-	if !damaged && !samePeople {
-		c.t.Fatalf("the room's results are %s, want the people %q", body, r.Names)
 	}
 	return 0
 }

@@ -1,18 +1,14 @@
 package rooms
 
 import (
-	"bytes"
 	"flag"
 	"fmt"
-	"io/fs"
-	"maps"
 	"math"
 	"math/rand/v2"
 	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -52,7 +48,7 @@ type term struct {
 
 func newTerm(t *testing.T, seed uint64, counts map[string]int) *term {
 	disk := t.TempDir()
-	small := exec.Command("mount", "-t", "tmpfs", "-o", "size=340m", "tmpfs", disk).Run() == nil
+	small := exec.Command("mount", "-t", "tmpfs", "-o", "size=420m", "tmpfs", disk).Run() == nil
 	if small {
 		t.Cleanup(func() { _ = exec.Command("umount", "-l", disk).Run() })
 	} else {
@@ -73,9 +69,10 @@ func (c *term) run(faults int) {
 		cost   int // the most texts and rooms that it may damage
 	}
 	kinds := []fault{
-		{"kill", c.killWhileBusy, 0}, {"unreadable file", c.unreadableFile, 0}, {"missing folder", c.missingFolder, 0},
-		{"flipped bit", c.flipAnywhere, 1}, {"flipped bit in a recent write", c.flipRecent, 1}, {"flipped bit while running", c.flipRunning, 1},
-		{"shortened file", c.shorten, math.MaxInt}, {"clock jump", c.jumpClock, 0}, {"restore", c.restore, 0},
+		{"kill", c.killWhileBusy, 0}, {"unreadable file", c.unreadableFile, 0}, {"missing database", c.missingDatabase, 0},
+		{"missing WAL", c.missingWAL, 0}, {"flipped bit", c.flipAnywhere, math.MaxInt}, {"flipped bit while running", c.flipRunning, 1},
+		{"zeroed sector", c.zeroRecords, math.MaxInt}, {"shortened file", c.shorten, math.MaxInt},
+		{"clock jump", c.jumpClock, 0}, {"restore", c.restore, 0},
 	}
 	if c.small {
 		kinds = append(kinds, fault{"full disk", c.fillDisk, 0})
@@ -173,111 +170,6 @@ func (c *term) killWhileBusy() {
 	}
 }
 
-// files returns the store's files that are not empty, by name.
-func (c *term) files() map[string][]byte {
-	all := map[string][]byte{}
-	c.must(filepath.WalkDir(c.Dir, func(name string, d fs.DirEntry, err error) error {
-		stored := slices.Contains([]string{".blk", ".db", ".inf", ".sum"}, filepath.Ext(name)) || filepath.Base(name) == "inventory"
-		if data, _ := os.ReadFile(name); stored && len(data) > 0 {
-			all[name] = data
-		}
-		return err
-	}))
-	return all
-}
-
-func (c *term) someFile(suffix string) (string, []byte) {
-	files := c.files()
-	maps.DeleteFunc(files, func(name string, _ []byte) bool { return !strings.HasSuffix(name, suffix) })
-	name := pick(c.course, slices.Sorted(maps.Keys(files)))
-	return name, files[name]
-}
-
-// refusesWithout checks that a server changes nothing while a file or folder is away.
-func (c *term) refusesWithout(name string, standIn func() error) {
-	before, aside := c.files(), filepath.Join(c.disk, "aside")
-	c.must(os.Rename(name, aside))
-	c.must(standIn())
-	if c.start() {
-		c.t.Fatalf("the store opens without %s", name)
-	}
-	c.expect(http.StatusServiceUnavailable, homework+"roster", c.Assignments[0].Teacher, nil)
-	c.halt()
-	_ = os.Remove(name) // the stand-in, if there is one
-	c.must(os.Rename(aside, name))
-	if !maps.EqualFunc(before, c.files(), bytes.Equal) {
-		c.t.Fatalf("a start without %s changed other files", name)
-	}
-	c.restart()
-}
-
-func (c *term) unreadableFile() {
-	c.halt()
-	name, _ := c.someFile("")
-	c.refusesWithout(name, func() error { return os.Symlink(name, name) }) // not even root can read a link to itself
-}
-
-func (c *term) missingFolder() {
-	c.halt()
-	folder := pick(c.course, []string{"jetstream", "jetstream/$G/streams/KV_ql-coursework", "jetstream/$G/streams/KV_ql-rooms/msgs"})
-	c.refusesWithout(filepath.Join(c.Dir, folder), func() error { return nil })
-}
-
-func (c *term) flip(name string, data []byte, offset int) {
-	f, err := os.OpenFile(name, os.O_WRONLY, 0)
-	c.must(err)
-	defer f.Close()
-	_, err = f.WriteAt([]byte{data[offset] ^ 1<<c.random.IntN(8)}, int64(offset))
-	c.must(err)
-}
-
-func (c *term) flipAnywhere() {
-	c.halt()
-	name, data := c.someFile("")
-	c.flip(name, data, c.random.IntN(len(data)))
-	c.restart()
-}
-
-// flipRecent aims at the records, markers and tombstones that end a block, since most other bytes are text.
-func (c *term) flipRecent() {
-	a := c.someAssignment()
-	c.do(pick(c.course, []func(*modelAssignment, *modelStudent) action{c.handIn, c.removal})(a, c.student(a, c.random.IntN(10))))
-	c.halt()
-	newest, files := "", c.files()
-	for name := range files {
-		later := len(name) > len(newest) || len(name) == len(newest) && name > newest
-		if strings.Contains(name, "coursework") && strings.HasSuffix(name, ".blk") && later {
-			newest = name
-		}
-	}
-	data := files[newest]
-	c.flip(newest, data, len(data)-1-c.random.IntN(min(len(data), 700)))
-	c.restart()
-}
-
-func (c *term) flipRunning() {
-	a := c.someAssignment()
-	handIn := c.handIn(a, c.student(a, 1))
-	c.do(handIn)
-	for name, data := range c.files() {
-		if offset := bytes.Index(data, []byte(handIn.request.Text)); offset >= 0 {
-			c.flip(name, data, offset+c.random.IntN(len(handIn.request.Text)))
-		}
-	}
-	verdict, err := admin.Call[admin.Verdict](c.t.Context(), c.access(), "verify", admin.Request{})
-	if err != nil || len(verdict.Faults) != 1 {
-		c.t.Fatalf("verifying finds %q, %v; want one fault", verdict.Faults, err)
-	}
-	c.administer("repair", admin.Request{})
-}
-
-func (c *term) shorten() {
-	c.halt()
-	name, data := c.someFile(".blk")
-	c.must(os.Truncate(name, int64(c.random.IntN(2)*c.random.IntN(len(data)))))
-	c.restart()
-}
-
 func (c *term) jumpClock() {
 	right := c.Now
 	wrong := right.Add(pick(c.course, []time.Duration{22, 365, 3650, -365}) * day)
@@ -336,12 +228,15 @@ func (c *term) fillDisk() {
 		c.halt()
 		c.restart()
 		c.must(os.RemoveAll(filler))
-	} else { // a start without a single free byte may fail, but must do no harm
+	} else { // without a single free byte, everything can still be read
 		_ = os.WriteFile(filepath.Join(filler, "rest"), make([]byte, 32<<20), 0o600) // it doesn't fit
 		c.post("/tick", tick{Now: c.Now}, nil)                                       // a sweep can't write, and must not break reading
 		c.expect(http.StatusOK, homework+"archive", a.Teacher, nil)
 		c.halt()
-		c.start()
+		if !c.start() {
+			c.t.Fatal("the store doesn't open on a full disk")
+		}
+		c.expect(http.StatusOK, homework+"archive", a.Teacher, nil)
 		c.stop(os.Kill)
 		c.must(os.RemoveAll(filler))
 		c.restart()
