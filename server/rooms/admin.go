@@ -56,7 +56,7 @@ func (a administration) List(ctx context.Context, _ admin.Request) (l admin.List
 	for i := range items {
 		items[i].Bytes = sizes[items[i].ID] + sizes[classes.Owner(items[i].ID)]
 	}
-	l = admin.Listing{Items: items, Usage: usage}
+	l = admin.Listing{Items: items, Usage: usage, Backup: a.lastBackup()}
 	if free, known := a.journal.Free(); known {
 		l.Free = &free
 	}

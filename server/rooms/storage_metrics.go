@@ -13,7 +13,7 @@ const scrapeTime = 2 * time.Second
 type storageMetrics struct {
 	h                   *Rooms
 	up, used, free, low *prometheus.Desc
-	repairs             *prometheus.Desc
+	repairs, backup     *prometheus.Desc
 }
 
 func newStorageMetrics(h *Rooms) storageMetrics {
@@ -27,11 +27,12 @@ func newStorageMetrics(h *Rooms) storageMetrics {
 		free:    describe("free_bytes", "Free bytes on the disk of the embedded store."),
 		low:     describe("low", "1 while new rooms, assignments and students are refused for lack of space."),
 		repairs: describe("repairs_total", "Repairs of the embedded store that found damage, including the one at startup."),
+		backup:  describe("last_backup_timestamp_seconds", "When the embedded store's newest daily backup was taken."),
 	}
 }
 
 func (m storageMetrics) Describe(to chan<- *prometheus.Desc) {
-	for _, d := range []*prometheus.Desc{m.up, m.used, m.free, m.low, m.repairs} {
+	for _, d := range []*prometheus.Desc{m.up, m.used, m.free, m.low, m.repairs, m.backup} {
 		to <- d
 	}
 }
@@ -55,6 +56,9 @@ func (m storageMetrics) Collect(to chan<- prometheus.Metric) {
 	}
 	if bytes, known := j.Free(); known {
 		gauge(m.free, float64(bytes))
+	}
+	if at := m.h.lastBackup(); !at.IsZero() {
+		gauge(m.backup, float64(at.Unix()))
 	}
 	to <- prometheus.MustNewConstMetric(m.repairs, prometheus.CounterValue, float64(j.Repairs()))
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"quorumlab/server/internal/storage/admin"
+	"quorumlab/server/internal/storage/backups"
 	"quorumlab/server/internal/storage/importer"
 	"quorumlab/server/internal/storage/retention"
 	"quorumlab/server/rooms/journal"
@@ -19,9 +20,10 @@ const (
 	jumpMin   = time.Minute     // a change of the wall clock that is such a reason
 )
 
-// upkeep sweeps and checks the store for as long as the server runs.
+// upkeep sweeps, checks and backs up the store for as long as the server runs.
 func (h *Rooms) upkeep() {
-	scrubbed := time.Now()
+	started := time.Now()
+	scrubbed := started
 	audited := -1 // the number of repairs before the last audit, or -1 if one is due
 	for h.ctx.Err() == nil {
 		if time.Since(scrubbed) > scrubTime || errors.Is(h.journal.Health(), journal.ErrDamaged) {
@@ -35,8 +37,29 @@ func (h *Rooms) upkeep() {
 			_, err := h.audit(h.ctx)
 			h.warn("rooms: failed to check stored work", err)
 		}
+		if h.Journal.URL == "" && time.Since(started) >= sweepTime { // a short run, or one that keeps crashing, takes no backup
+			h.backUp()
+		}
 		h.awaitSweep(repairs)
 	}
+}
+
+// backUp takes the daily backup, if it is due.
+func (h *Rooms) backUp() {
+	path, err := backups.In(h.Journal.Dir).Tend(h.ctx, h.journal, h.now())
+	if err != nil && h.ctx.Err() == nil {
+		h.Log.Error("rooms: failed to take the daily backup, retrying", slog.Any("error", err))
+	} else if path != "" {
+		h.Log.Info("rooms: saved the daily backup", slog.String("file", path))
+	}
+}
+
+// lastBackup returns the zero time if there is no daily backup.
+func (h *Rooms) lastBackup() time.Time {
+	if h.Journal.URL != "" {
+		return time.Time{}
+	}
+	return backups.In(h.Journal.Dir).Newest()
 }
 
 func (h *Rooms) warn(message string, err error) {

@@ -63,6 +63,9 @@ func printListing(w io.Writer, l admin.Listing) error {
 	if l.Free != nil {
 		fmt.Fprintf(table, "The disk has %s free.\n", storageSize(int64(*l.Free)))
 	}
+	if !l.Backup.IsZero() {
+		fmt.Fprintf(table, "The newest daily backup is from %s.\n", localDate(l.Backup))
+	}
 	return table.Flush()
 }
 

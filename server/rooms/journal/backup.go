@@ -22,9 +22,9 @@ func (j *Journal) Backup(ctx context.Context, w io.Writer) error {
 	if j.URL != "" {
 		return ErrExternal
 	}
-	if size := files(j.Dir).size(); !disk.Fits(j.Dir, size+disk.Reserve) {
-		return fmt.Errorf("a backup needs %d MiB in %s for a working copy, besides the %d MiB that are reserved for hand-ins; free some space",
-			size>>20+1, j.Dir, disk.Reserve>>20)
+	if size := files(j.Dir).size(); !disk.Fits(j.Dir, size+disk.KeptFree) {
+		return fmt.Errorf("a backup needs %d MiB in %s for a working copy, besides the %d MiB that meetings and hand-ins need; free some space",
+			size>>20+1, j.Dir, disk.KeptFree>>20)
 	}
 	dir, err := os.MkdirTemp(j.Dir, backupPattern)
 	if err != nil {

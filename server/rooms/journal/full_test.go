@@ -75,10 +75,10 @@ func TestAFullDiskRefusesWritesButCanBeReadEvenAfterARestart(t *testing.T) {
 
 func TestABackupLeavesTheReserveAloneAndDeletingFreesTheDisk(t *testing.T) {
 	t.Parallel()
-	j := open(t, Config{Dir: smallDisk(t, "290m")})
+	j := open(t, Config{Dir: smallDisk(t, "354m")})
 	must(t, j.Backup(t.Context(), io.Discard))
 	must(t, j.KeepBuild(t.Context(), "large", make([]byte, 20<<20)))
-	if err := j.Backup(t.Context(), io.Discard); err == nil || !strings.Contains(err.Error(), "reserved for hand-ins") {
+	if err := j.Backup(t.Context(), io.Discard); err == nil || !strings.Contains(err.Error(), "hand-ins need") {
 		t.Errorf("a backup that needs the reserve: %v", err)
 	}
 	must(t, j.DropBuild(t.Context(), "large"))

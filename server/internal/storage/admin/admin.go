@@ -56,9 +56,10 @@ func (i Item) State() string {
 
 // A Listing is everything that a server stores.
 type Listing struct {
-	Items []Item           `json:"items"`
-	Usage map[string]int64 `json:"usage"`          // bytes, by kind of data
-	Free  *uint64          `json:"free,omitempty"` // bytes on the disk, if known
+	Items  []Item           `json:"items"`
+	Usage  map[string]int64 `json:"usage"`           // bytes, by kind of data
+	Free   *uint64          `json:"free,omitempty"`  // bytes on the disk, if known
+	Backup time.Time        `json:"backup,omitzero"` // when the newest daily backup was taken
 }
 
 // A Verdict is the result of verifying a store.

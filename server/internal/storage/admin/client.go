@@ -73,7 +73,7 @@ func (a Access) SaveBackup(ctx context.Context, name string) (int64, error) {
 		return 0, err
 	}
 	defer response.Body.Close()
-	size, err := io.Copy(sparing{partial, filepath.Dir(name), a.Dir, disk.Free}, response.Body)
+	size, err := io.Copy(disk.Sparing(partial, a.Dir), response.Body)
 	if reason := response.Trailer.Get(failureTrailer); reason != "" {
 		err = errors.New(reason)
 	}

@@ -1,21 +1,26 @@
-package admin
+package disk
 
 import (
 	"fmt"
 	"io"
-
-	"quorumlab/server/internal/storage/disk"
+	"os"
+	"path/filepath"
 )
 
 const (
-	// keptFree is above the reserve, or the last backup that fits would leave nothing for meetings and new students.
-	keptFree = disk.Reserve + 64<<20
+	// KeptFree is what a backup leaves free. It is above the reserve, or the last backup that fits would leave
+	// nothing for meetings and new students.
+	KeptFree = Reserve + 64<<20
 
 	// driftMax is how much other programs may write between two readings of one disk's free space.
 	driftMax = 16 << 20
 )
 
-// A sparing writer writes a file in dir, and fails rather than leave the disk of the directory store with less than keptFree.
+// Sparing returns a writer to a file that fails rather than leave the disk of the directory store with less than KeptFree.
+func Sparing(file *os.File, store string) io.Writer {
+	return sparing{file, filepath.Dir(file.Name()), store, Free}
+}
+
 type sparing struct {
 	file       io.Writer
 	dir, store string
@@ -27,9 +32,9 @@ func (s sparing) Write(p []byte) (int, error) {
 	here, knownHere := s.free(s.dir)
 	there, knownThere := s.free(s.store)
 	shared := knownHere && knownThere && max(here, there)-min(here, there) <= driftMax
-	if shared && there < keptFree+uint64(len(p)) {
+	if shared && there < KeptFree+uint64(len(p)) {
 		return 0, fmt.Errorf("it would leave less than %d MiB free on the disk of %s, which meetings and hand-ins need; "+
-			"delete older backups, or save it on another disk", keptFree>>20, s.store)
+			"delete older backups, or save it on another disk", KeptFree>>20, s.store)
 	}
 	return s.file.Write(p)
 }
