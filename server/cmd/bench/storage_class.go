@@ -128,6 +128,11 @@ func (t term) hold(s *site) (classes.Request, error) {
 	if err != nil {
 		return classes.Request{}, err
 	}
+	for range t.meetings {
+		if err := c.meet(); err != nil {
+			return c.teacher, err
+		}
+	}
 	for range t.assignments {
 		homework, err := c.assign()
 		if err == nil {
@@ -137,11 +142,6 @@ func (t term) hold(s *site) (classes.Request, error) {
 			err = c.release(homework)
 		}
 		if err != nil {
-			return c.teacher, err
-		}
-	}
-	for range t.meetings {
-		if err := c.meet(); err != nil {
 			return c.teacher, err
 		}
 	}
