@@ -1,12 +1,15 @@
 package rooms
 
 import (
+	"bytes"
 	"context"
 	"crypto/rand"
 	"crypto/sha256"
 	"flag"
 	"fmt"
 	"maps"
+	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"sync/atomic"
@@ -59,7 +62,7 @@ func multiply(ctx context.Context, from string, to journal.Config, copies int) e
 	var originals, marked []journal.Record
 	err := journal.ReadDir(ctx, from, func(r journal.Record) error {
 		if uuids.MatchString(r.Owner) {
-			r.Body = []byte(string(r.Body))
+			r.Body = bytes.Clone(r.Body)
 			originals = append(originals, r)
 			r.Owner, r.Name, r.Body = markIDs(r.Owner), markIDs(r.Name), []byte(markIDs(string(r.Body)))
 			marked = append(marked, r)
@@ -97,11 +100,16 @@ func TestWithManyClassesTheSweepAndTheListFinishDuringWrites(t *testing.T) {
 	if copies == 0 {
 		copies, students, homework, meetings = 3, 3, 2, 2
 	}
-	first := open(t, nil)
+	first := open(t, func(c *Config) { // a file keeps it on SQLite, which multiply reads
+		if err := os.WriteFile(filepath.Join(c.Journal.Dir, "original"), nil, 0o600); err != nil {
+			t.Fatal(err)
+		}
+	})
 	handIn := first.newClass().holdTerm(students, homework, meetings)
 	first.h.Close()
 	s := open(t, func(c *Config) {
 		c.OpenKey = "sesame" // these classes are new, and too many for a site without one
+		chooseDatabase(t, &c.Journal)
 		if err := multiply(t.Context(), first.h.Journal.Dir, c.Journal, copies); err != nil {
 			t.Fatal(err)
 		}
