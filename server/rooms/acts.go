@@ -202,9 +202,6 @@ func (r *room) unsaved(err error) roomlog.Void {
 	return v
 }
 
-const logCut = "A storage failure on the server lost the end of this room's log. You can watch the earlier part, but not join it or " +
-	"change it. Create a new room from here."
-
 // meant is what an error of the journal means to people, and what they can do.
 func meant(err error) roomlog.Void {
 	switch {
@@ -213,7 +210,7 @@ func meant(err error) roomlog.Void {
 	case errors.Is(err, journal.ErrStoreFull):
 		return roomlog.Void{Reason: wire.NoRoom, Say: diskFull}
 	case errors.Is(err, journal.ErrIncomplete):
-		return roomlog.Void{Reason: roomlog.Limit, Say: logCut}
+		return roomlog.Void{Reason: roomlog.Limit, Say: errCutShort.say}
 	case errors.Is(err, journal.ErrBusy):
 		return roomlog.Void{Reason: "rate", Say: "Actions are arriving faster than the server can save them. Wait a moment and try again."}
 	case errors.Is(err, journal.ErrAway), errors.Is(err, journal.ErrUnknown), errors.Is(err, context.DeadlineExceeded):

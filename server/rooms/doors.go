@@ -135,6 +135,9 @@ func (h *Rooms) joined(ctx context.Context, from string, j wire.Joining) (pass w
 	if err != nil {
 		return pass, err
 	}
+	if r.cut.Load() { // nobody can join, but this pass lets them watch
+		return h.newPass(ctx, id, rec, uuid.NewString())
+	}
 	if j.Guest && j.Name == "" {
 		j.Name = r.guestName()
 	}

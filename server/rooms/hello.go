@@ -51,7 +51,7 @@ var (
 	errOld      = farewell{wire.Ended, "This room has reached the maximum age of 60 days. Create a new room to continue.", -1}
 	errOut      = farewell{wire.SentOut, "You were removed and can't rejoin until the teacher readmits you.", -1}
 	errFull     = farewell{wire.Full, "This room has reached its limit of 600 connections. Try again later.", 60_000}
-	errJoinLost = farewell{wire.Ended, "A storage failure on the server lost the end of this room's log, with your place in it. You can still watch the earlier part with its code, without a name.", -1}
+	errCutShort = farewell{wire.Ended, "A storage failure on the server lost the end of this room's log, so the room ends here. Create a new room to continue.", -1}
 	errCutOff   = farewell{wire.CutOff, "Rooms are temporarily unavailable. You will reconnect automatically.", 3000}
 )
 
@@ -201,8 +201,7 @@ func (r *room) enter(s *socket, hello wire.Hello, code string) error {
 	w := wire.Welcome{M: "welcome", V: wire.Version, Room: r.id, Code: code, N: len(r.tape.entries), H: r.horizon(), Build: r.build, Keep: int(r.Keep.Seconds())}
 	who := r.participant(hello.Who)
 	switch {
-	case hello.Who != "" && who == 0 && r.cut.Load():
-		return errJoinLost
+	case who == 0 && r.cut.Load(): // their join is lost, or came too late, so they watch
 	case hello.Who != "" && who == 0: // the pass is right, so they will be
 		return errCutOff
 	case r.sentOut(who):
@@ -229,6 +228,10 @@ func (r *room) enter(s *socket, hello wire.Hello, code string) error {
 	}
 	s.push(&parcel{load: r.tape.rest(have)})
 	s.told = r.tape.told
+	if r.cut.Load() {
+		s.say(wire.State{M: "state", Is: wire.NoRoom, Say: errCutShort.say})
+		return errCutShort
+	}
 	if r.fold.Ended() {
 		return errEnded
 	}

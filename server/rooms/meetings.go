@@ -108,6 +108,15 @@ func (h *Rooms) meetingRoom(ctx context.Context, id string) (*room, error) {
 	return r, err
 }
 
+// wholeRoom is like meetingRoom, but a log that has lost its end can't say who came.
+func (h *Rooms) wholeRoom(ctx context.Context, id string) (*room, error) {
+	r, err := h.meetingRoom(ctx, id)
+	if err == nil && r.cut.Load() {
+		return nil, classes.ErrRoomGone
+	}
+	return r, err
+}
+
 // isUsed reports whether someone who keeps the room in use is connected to this server. The caller holds r.mu.
 func (r *room) isUsed() bool {
 	if r.class != "" {
@@ -120,7 +129,7 @@ func (r *room) isUsed() bool {
 type meetingRooms struct{ *Rooms }
 
 func (m meetingRooms) Inspect(ctx context.Context, id string) (state classes.Room, _ error) {
-	r, err := m.meetingRoom(ctx, id)
+	r, err := m.wholeRoom(ctx, id)
 	if err != nil {
 		return state, err
 	}
@@ -162,7 +171,7 @@ func (r *room) hasEnded() bool {
 }
 
 func (m meetingRooms) End(ctx context.Context, id string) error {
-	r, err := m.meetingRoom(ctx, id)
+	r, err := m.wholeRoom(ctx, id)
 	if err != nil {
 		return err
 	}

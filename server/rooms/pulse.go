@@ -108,8 +108,6 @@ func (r *room) inform(now time.Time) time.Duration {
 func (r *room) confess() {
 	s, full := wire.State{M: "state"}, r.whyFull()
 	switch wait := r.journal.Waits(r.id); {
-	case r.cut.Load():
-		s.Is, s.Say = wire.NoRoom, logCut
 	case wait > downTime:
 		s.Is, s.Say = wire.Down, "The server can't save new actions right now. Earlier ones are safe."
 	case wait > savingTime:

@@ -121,8 +121,16 @@ func (r *room) broken(err error) {
 // endAtDamage leaves the room open for reading, up to its first lost entry. Later entries refer to earlier ones by position, so they would
 // be attributed to the wrong people.
 func (r *room) endAtDamage() {
+	r.mu.Lock()
+	defer r.mu.Unlock()
 	r.cut.Store(true)
-	r.take(journal.Batch{})
+	for s := range r.sockets {
+		s.bye(errCutShort.code, errCutShort.say, errCutShort.after)
+	}
+	if !r.isReady() { // without recall: votes and attempts may be from people who join in the lost part
+		r.tape.tell(r.complete())
+		close(r.ready)
+	}
 }
 
 // gone ends the use of a room that is deleted or hidden.

@@ -225,23 +225,6 @@ func TestADeletedRoomsLeftoversAreUnreachableAndSweptAway(t *testing.T) {
 	}
 }
 
-func TestATeacherIsToldOfALostPollAnswer(t *testing.T) {
-	t.Parallel()
-	s := open(t, nil)
-	c, dir := s.classroom(roomlog.PlayingVersion), s.h.Journal.Dir
-	c.teacher.writes(askNamed + withReview)
-	c.ben.answers(1, "an answer")
-	s.h.Close()
-	name := filepath.Join(dir, "jetstream/$G/streams/QL/msgs/1.blk")
-	block, _ := os.ReadFile(name)
-	if err := os.WriteFile(name, []byte(strings.Replace(string(block), "an answer", "an ansver", 1)), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	teacher := open(t, func(c *Config) { c.Journal.Dir = dir }).enter(c.pass)
-	for !strings.Contains(string(teacher.hear("state").text), "storage failure") {
-	}
-}
-
 func TestAWrittenAnswerLosesItsInvisibleMarksOrIsRefusedWithTheReason(t *testing.T) {
 	t.Parallel()
 	s := open(t, nil)

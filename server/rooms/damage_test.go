@@ -1,0 +1,80 @@
+package rooms
+
+import (
+	"bytes"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"quorumlab/protocols/play/roomlog"
+	"quorumlab/server/internal/storage/admin"
+	"quorumlab/server/rooms/journal"
+	"quorumlab/server/rooms/wire"
+)
+
+// damaged stops a site, flips a bit wherever its database has a text, and starts it again.
+func (s *site) damaged(t *testing.T, text string) *site {
+	t.Helper()
+	dir := s.h.Journal.Dir
+	if s.h.Journal.URL != "" {
+		t.Skip("this damages SQLite's file")
+	}
+	s.h.Close()
+	name, flipped := filepath.Join(dir, journal.DatabaseFile), []byte(text)
+	flipped[0] ^= 1
+	data, err := os.ReadFile(name)
+	if err == nil {
+		err = os.WriteFile(name, bytes.ReplaceAll(data, []byte(text), flipped), 0o600)
+	}
+	if err != nil || !bytes.Contains(data, []byte(text)) {
+		t.Fatalf("%q was not damaged: %v", text, err)
+	}
+	return open(t, func(c *Config) { c.Journal.Dir = dir })
+}
+
+func TestATeacherIsToldOfALostPollAnswer(t *testing.T) {
+	t.Parallel()
+	s := open(t, nil)
+	c := s.classroom(roomlog.PlayingVersion)
+	c.teacher.writes(askNamed + withReview)
+	c.ben.answers(1, "an answer")
+	teacher := s.damaged(t, "an answer").enter(c.pass)
+	for !strings.Contains(string(teacher.hear("state").text), "storage failure") {
+	}
+}
+
+func TestARoomOpensForEveryoneUpToItsDamagedEntry(t *testing.T) {
+	t.Parallel()
+	s := open(t, nil)
+	c := s.classroom(roomlog.PlayingVersion)
+	c.teacher.writes(askNamed + withReview)
+	c.teacher.writes(setChallenge)
+	c.ben.answers(1, "an early answer")
+	intact := len(c.teacher.log)
+	late := s.joined(c.pass.Code, "Zelda")
+	zelda := s.enter(late)
+	zelda.answers(1, "a late answer")
+	zelda.attempts(1, "crash n1")
+
+	s = s.damaged(t, "Zelda")
+	for who, hello := range map[string]wire.Hello{
+		"the teacher":             hello(c.pass),
+		"a student with no entry": hello(late),
+		"a newcomer":              hello(s.joined(c.pass.Code, "Newcomer")),
+		"a screen":                {M: "hello", V: 1, Code: c.pass.Code},
+	} {
+		viewer := s.enterAs(hello)
+		bye := viewer.hear("bye")
+		if len(viewer.log) < intact || bytes.Contains(viewer.log[len(viewer.log)-1], []byte("elda")) || bye.Say != errCutShort.say {
+			t.Errorf("%s gets %d of %d entries, and then %s", who, len(viewer.log), intact, bye.text)
+		}
+	}
+	if results := s.results(c.pass); len(results.People) != 4 || len(results.Polls[0].Answers) != 1 || len(results.Attempts) != 0 {
+		t.Errorf("the results are %+v", results)
+	}
+	verdict, err := administration{s.h}.Verify(t.Context(), admin.Request{})
+	if err != nil || len(verdict.Lost) != 1 || verdict.Items[0].State() != "damaged" {
+		t.Errorf("verifying gives %+v, %v", verdict, err)
+	}
+}
