@@ -106,11 +106,29 @@ func (a administration) change(ctx context.Context, r admin.Request, done string
 
 func (a administration) Delete(ctx context.Context, r admin.Request) (admin.Item, error) {
 	return a.change(ctx, r, "deleted", func(item *admin.Item) error {
-		if item.Kind == admin.Room {
+		switch item.Kind {
+		case admin.Room:
 			return a.remove(ctx, item.ID)
+		case admin.Assignment:
+			return a.classStore().DiscardAssignment(ctx, item.ID)
 		}
-		return a.courseworkStores()[item.Kind].Discard(ctx, item.ID)
+		return a.classStore().Discard(ctx, item.ID)
 	})
+}
+
+// classBehind returns the ID of the class that an item is, or that was made for it. For any other item, it returns "".
+func (a administration) classBehind(ctx context.Context, item admin.Item) (string, error) {
+	switch item.Kind {
+	case admin.Room:
+		return "", nil
+	case admin.Class:
+		return item.ID, nil
+	}
+	about, _, err := a.assignmentStore(nil).Inspect(ctx, item.ID)
+	if !about.Joinable {
+		return "", err
+	}
+	return about.Course, err
 }
 
 func (a administration) Extend(ctx context.Context, r admin.Request) (admin.Item, error) {
@@ -121,11 +139,13 @@ func (a administration) Extend(ctx context.Context, r admin.Request) (admin.Item
 		if item.Expires.Before(r.Until) {
 			item.Expires = r.Until
 		}
-		if item.Kind == admin.Assignment && item.Class != "" {
+		switch class, err := a.classBehind(ctx, *item); {
+		case err != nil:
+			return err
+		case class != "":
+			return a.classStore().Extend(ctx, class, r.Until.UnixMilli())
+		case item.Kind == admin.Assignment:
 			return fmt.Errorf("this is homework, which is kept as long as its class; extend class %s instead", item.Class)
-		}
-		if item.Kind != admin.Room {
-			return a.courseworkStores()[item.Kind].Extend(ctx, item.ID, r.Until.UnixMilli())
 		}
 		return a.updateRecord(ctx, item.ID, func(_ context.Context, rec *record) error {
 			rec.Until, rec.Mark = max(rec.Until, r.Until.Unix()), retention.Mark{}
@@ -136,17 +156,17 @@ func (a administration) Extend(ctx context.Context, r admin.Request) (admin.Item
 
 func (a administration) TeacherLink(ctx context.Context, r admin.Request) (admin.Item, error) {
 	return a.change(ctx, r, "replaced the teacher link", func(item *admin.Item) error {
-		if item.Class != "" {
+		class, err := a.classBehind(ctx, *item)
+		switch {
+		case err != nil:
+			return err
+		case class == "" && item.Class != "":
 			return fmt.Errorf("this %s opens with its class's link; give the ID of class %s instead", item.Kind, item.Class)
+		case class == "":
+			return errors.New("this is a room, and only classes have teacher links; a room's teacher can use their recovery file")
 		}
-		if item.Kind == admin.Room {
-			return errors.New("this is a room, and only classes and assignments have teacher links; a room's teacher can use their recovery file")
-		}
-		key, err := a.courseworkStores()[item.Kind].ReplaceTeacherKey(ctx, item.ID)
-		item.Link = "/assignments/" + item.ID + "/results#teacher=" + key
-		if item.Kind == admin.Class {
-			item.Link = "/classes/" + item.ID + "#teacher=" + key
-		}
+		key, err := a.classStore().ReplaceTeacherKey(ctx, class)
+		item.Link = "/classes/" + class + "#teacher=" + key
 		return err
 	})
 }

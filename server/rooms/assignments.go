@@ -7,6 +7,7 @@ import (
 	"net/http"
 
 	"quorumlab/server/internal/coursework/assignments"
+	"quorumlab/server/internal/coursework/classes"
 	"quorumlab/server/internal/storage/allowance"
 	"quorumlab/server/rooms/journal"
 	"quorumlab/server/rooms/wire"
@@ -36,7 +37,7 @@ func (h *Rooms) RouteAssignments(mux *http.ServeMux, materials assignments.Mater
 func (h *Rooms) assignmentHandlers(m assignments.Materials) map[string]http.HandlerFunc {
 	others := byKey(h.limits.others, errRequests)
 	return map[string]http.HandlerFunc{
-		"create":  assigning(h, m, h.mayAssign, assignments.Store.Create),
+		"create":  managing(h, m, h.mayAssign, classes.Store.CreateAssignment),
 		"about":   assigning(h, m, func(string, assignments.Request) error { return nil }, assignments.Store.About),
 		"join":    receiving(h, h.enroll),
 		"own":     assigning(h, m, others, assignments.Store.Own),
@@ -45,10 +46,10 @@ func (h *Rooms) assignmentHandlers(m assignments.Materials) map[string]http.Hand
 		"roster":  assigning(h, m, others, assignments.Store.Roster),
 		"read":    assigning(h, m, others, assignments.Store.Read),
 		"archive": assigning(h, m, byKey(h.limits.drafts, errArchives), archive),
-		"change":  assigning(h, m, others, assignments.Store.Change),
-		"relink":  assigning(h, m, others, assignments.Store.Relink),
-		"remove":  assigning(h, m, others, assignments.Store.Remove),
-		"delete":  assigning(h, m, others, assignments.Store.Delete),
+		"change":  managing(h, m, others, classes.Store.ChangeAssignment),
+		"relink":  managing(h, m, others, classes.Store.Relink),
+		"remove":  managing(h, m, others, classes.Store.RemoveFromAssignment),
+		"delete":  managing(h, m, others, classes.Store.DeleteAssignment),
 	}
 }
 
@@ -63,6 +64,15 @@ func assigning[A any](h *Rooms, m assignments.Materials, admit admission, do fun
 		}
 		answer, err = do(h.assignmentStore(m), ctx, r)
 		return answer, explainStorage(err)
+	})
+}
+
+// managing is like assigning for a verb that changes the assignment's class.
+func managing[A any](h *Rooms, m assignments.Materials, admit admission, do func(classes.Store, context.Context, assignments.Request) (A, error)) http.HandlerFunc {
+	return assigning(h, m, admit, func(homework assignments.Store, ctx context.Context, r assignments.Request) (A, error) {
+		store := h.classStore()
+		store.Assignments = homework
+		return do(store, ctx, r)
 	})
 }
 
@@ -97,7 +107,7 @@ func explainStorage(err error) error {
 func (h *Rooms) assignmentStore(m assignments.Materials) assignments.Store {
 	return assignments.Store{
 		Journal: h.journal.Coursework(), Space: h.journal, Courses: h.course,
-		Retention: h.KeepWork, Materials: m, Now: h.now, Skeleton: func(name string) string { return skeletons(name)[1] },
+		Retention: h.KeepWork, Materials: m, Now: h.now,
 	}
 }
 
@@ -142,7 +152,7 @@ func (h *Rooms) enroll(ctx context.Context, from string, r assignments.Request) 
 	if err := h.opens(ctx); err != nil {
 		return own, err
 	}
-	own, err = h.assignmentStore(nil).Join(ctx, r)
+	own, err = h.classStore().JoinAssignment(ctx, r)
 	if err != nil {
 		h.arrivals.Settle(r, err)
 	}

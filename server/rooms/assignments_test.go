@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"quorumlab/server/internal/coursework/assignments"
+	"quorumlab/server/internal/coursework/classes"
 	"quorumlab/server/internal/coursework/classload"
 	"quorumlab/server/rooms/journal"
 	"quorumlab/server/rooms/wire"
@@ -90,7 +91,8 @@ func TestOnlyItsTeacherAndItsAuthorReachASubmission(t *testing.T) {
 	verb[assignments.Roster](s, "remove", about(removed))
 	newLink := verb[assignments.Link](s, "relink", about(relinked))
 	secret := verb[assignments.Roster](s, "roster", teacher).Secret
-	stored := s.documents(teacher.ID)
+	class := classes.Owner(verb[assignments.About](s, "about", teacher).Course)
+	stored := s.documents(teacher.ID) + s.documents(class)
 	if strings.Contains(stored, "Cleo") || strings.Contains(stored, removed.Student) || strings.Contains(stored, ana.Key) || strings.Contains(stored, teacher.Key) {
 		t.Errorf("the journal has a removed student or a key:\n%s", stored)
 	}
@@ -129,7 +131,7 @@ func TestOnlyItsTeacherAndItsAuthorReachASubmission(t *testing.T) {
 			}
 		}
 	}
-	if now := s.documents(teacher.ID); now != stored {
+	if now := s.documents(teacher.ID) + s.documents(class); now != stored {
 		t.Errorf("refused requests changed the journal from\n%s\nto\n%s", stored, now)
 	}
 
@@ -150,7 +152,7 @@ func TestOnlyItsTeacherAndItsAuthorReachASubmission(t *testing.T) {
 		t.Errorf("the room opens as an assignment: %s", answer)
 	}
 	verb[struct{}](s, "delete", teacher)
-	if left := s.documents(teacher.ID); left != "" || s.documents(otherTeacher.ID) == "" {
+	if left := s.documents(teacher.ID) + s.documents(class); left != "" || s.documents(otherTeacher.ID) == "" {
 		t.Errorf("after the deletion, the journal has %q", left)
 	}
 }
@@ -216,7 +218,7 @@ func TestAnAssignmentOutlivesIdleRoomsAndIsPurgedAWeekOfUptimeAfterItsDate(t *te
 		t.Errorf("just before the week is over, the journal has %q", left)
 	}
 	s.sweepAt(deletion.Add(time.Second), 17*day)
-	if left := s.documents(teacher.ID); left != "" {
+	if left := s.documents(teacher.ID) + s.documents(classes.Owner(about.Course)); left != "" {
 		t.Errorf("after the week, the journal has %q", left)
 	}
 }

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"slices"
 	"time"
 
 	"quorumlab/server/internal/coursework/assignments"
@@ -51,8 +50,14 @@ func (h *Rooms) items(ctx context.Context) (items []admin.Item, failed error) {
 	for _, id := range taught {
 		add(h.classItem(ctx, id))
 	}
+	students := map[string]int{} // by class
+	for _, class := range items {
+		students[class.ID] = class.Students
+	}
 	for _, id := range assigned {
-		add(h.assignmentItem(ctx, id))
+		item, err := h.assignmentItem(ctx, id)
+		item.Students = students[item.Class]
+		add(item, err)
 	}
 	for _, id := range rooms {
 		add(h.roomItem(ctx, id))
@@ -76,9 +81,10 @@ func (h *Rooms) classItem(ctx context.Context, id string) (admin.Item, error) {
 	return item, err
 }
 
+// assignmentItem leaves the number of students to the caller, who can take it from the class.
 func (h *Rooms) assignmentItem(ctx context.Context, id string) (admin.Item, error) {
 	item := admin.Item{ID: id, Kind: admin.Assignment}
-	roster, err := h.assignmentStore(nil).Inspect(ctx, id)
+	about, damage, err := h.assignmentStore(nil).Inspect(ctx, id)
 	switch {
 	case errors.Is(err, assignments.ErrGone):
 		return item, errNoItem
@@ -88,17 +94,8 @@ func (h *Rooms) assignmentItem(ctx context.Context, id string) (admin.Item, erro
 	case err != nil:
 		return item, err
 	}
-	item.Title, item.Students, item.Hidden = roster.Title, len(roster.Students), roster.Now > roster.Deletes
-	item.Created, item.Due, item.Expires = time.UnixMilli(roster.Created), time.UnixMilli(roster.Due), time.UnixMilli(roster.Deletes)
-	item.Class = roster.Course
-	item.Damage = slices.Repeat([]string{"A student's name and receipts are lost."}, roster.LostStudents)
-	for _, s := range roster.Students {
-		for _, r := range []*assignments.Receipt{s.OnTime, s.Late} {
-			if r != nil && r.Damaged {
-				item.Damage = append(item.Damage, fmt.Sprintf("The text of attempt %d by %s is lost.", r.Attempt, s.Name))
-			}
-		}
-	}
+	item.Title, item.Class, item.Hidden, item.Damage = about.Title, about.Course, about.Now > about.Deletes, damage
+	item.Created, item.Due, item.Expires = time.UnixMilli(about.Created), time.UnixMilli(about.Due), time.UnixMilli(about.Deletes)
 	return item, nil
 }
 

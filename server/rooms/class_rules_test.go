@@ -1,7 +1,9 @@
 package rooms
 
 import (
+	"context"
 	"crypto/rand"
+	"errors"
 	"fmt"
 	"net/http"
 	"os"
@@ -216,25 +218,27 @@ func TestAClassAtItsLimitOfMeetingsKeepsThemAll(t *testing.T) {
 	}
 }
 
-func TestAClassAtItsLimitOfJoinsForgetsOnlyThoseWhoWereRefused(t *testing.T) {
+func TestDeletedAndRefusedRowsDontUseUpAClass(t *testing.T) {
 	t.Parallel()
-	if *termStudents < 300 {
-		t.Skip("a thousand joins take half a minute; make chaos runs this with -students 300")
+	c := open(t, nil).newClass()
+	bucket, owner := c.h.journal.Coursework(), classes.Owner(c.ID)
+	err := bucket.Update(t.Context(), owner, func(ctx context.Context) (err error) {
+		for i := range 1000 {
+			deleted, refused := fmt.Sprintf("student.%024d", i), fmt.Sprintf("student.f%023d", i)
+			err = errors.Join(err, bucket.Delete(ctx, owner, deleted, deleted), bucket.Put(ctx, owner, refused, []byte(`{"state":"refused"}`)))
+		}
+		return err
+	})
+	if err != nil {
+		t.Fatal(err)
 	}
-	const joinsMax = 1000
-	c, _, wait := timedClass(t)
 	c.join("Ana")
-	for range joinsMax - 2 {
-		c.do("remove", classes.Request{Student: c.join("Visitor").row})
-		wait(time.Second)
-	}
 	c.do("change", classes.Request{Open: new(false)})
-	c.do("refuse", classes.Request{Student: c.join("Stranger").row})
-	c.do("admit", classes.Request{Student: c.join("Ben").row})
-	c.refuses("limit", rand.Text(), "join", classes.Request{Code: c.Code, Name: "One more"})
-	if got := c.overview().Students; len(got) != 2 {
-		t.Errorf("the class has the students %+v, want Ana and Ben", got)
-	}
+	stranger := c.join("Stranger")
+	c.do("refuse", classes.Request{Student: stranger.row})
+	wantJSON(t, "the students", len(c.do("admit", classes.Request{Student: c.join("Ben").row}).Students), "2")
+	wantJSON(t, "the stranger", asMember[classes.Status](c, stranger.key, "status", classes.Request{}).State, `"refused"`)
+	wantJSON(t, "the refused rows", strings.Count(c.documents(owner), `"refused"`), "200")
 }
 
 func TestOnlyCreatingAClassNeedsTheAccessKey(t *testing.T) {

@@ -12,6 +12,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"quorumlab/server/internal/coursework/assignments"
 	"quorumlab/server/internal/coursework/classes"
 )
 
@@ -149,4 +150,30 @@ func BenchmarkOpeningAGradebook(b *testing.B) {
 	if ratio > 12 {
 		b.Errorf("ten times the students take %.1f times as long, want at most 12", ratio)
 	}
+}
+
+func TestAnOverviewShowsEachChangeThroughAnotherServer(t *testing.T) {
+	t.Parallel()
+	a, b := pair(t)
+	c := a.newClass()
+	watching := taughtClass{b, c.Created}
+	id, ana, ben := c.assign(), c.join("Ana"), c.join("Ben")
+	c.work("hand-in", id, ben, "his work")
+	before := watching.overview().Homework[0]
+	changes := func(what, counts string) {
+		t.Helper()
+		now := watching.overview().Homework[0]
+		wantJSON(t, what, []any{now.Revision != before.Revision, now.HandedIn, now.ToReview}, "[true,"+counts+"]")
+		before = now
+	}
+	c.work("hand-in", id, ana, "her work")
+	changes("a hand-in", "2,2")
+	c.do("comment", classes.Request{Homework: id, Student: ana.row, Comment: "Good"})
+	changes("a comment", "2,2")
+	c.release(id, ana, classes.Score{SHA256: sha("her work"), Of: 10})
+	changes("a release", "2,1")
+	c.do("merge", classes.Request{Student: ben.row, Into: ana.row})
+	changes("a merge", "1,0")
+	verb[assignments.Roster](a, "change", assignments.Request{ID: id, Key: c.Key, Due: c.TermEnds})
+	changes("a new deadline", "1,0")
 }

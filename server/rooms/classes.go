@@ -58,7 +58,8 @@ func inClass[A any](h *Rooms, m assignments.Materials, do func(classes.Store, co
 func (h *Rooms) classStore() classes.Store {
 	return classes.Store{
 		Journal: h.journal.Coursework(), Space: h.journal, Codes: h.journal, Rooms: meetingRooms{h},
-		Assignments: h.assignmentStore(nil), Retention: h.KeepWork, Now: h.now,
+		Assignments: h.assignmentStore(nil), Summaries: &h.summaries, Retention: h.KeepWork, Now: h.now,
+		Skeleton: func(name string) string { return skeletons(name)[1] },
 	}
 }
 

@@ -31,6 +31,7 @@ type courseModel struct {
 
 type modelAssignment struct {
 	Teacher      assignments.Request
+	Class        string
 	Due, Deletes time.Time
 	HiddenFor    *time.Duration
 	Deleted      bool
@@ -91,8 +92,8 @@ func (c *course) assign() *modelAssignment {
 	due := c.Now.Add(time.Duration(1+c.random.IntN(21)) * day)
 	var made assignments.Created
 	c.expect(http.StatusOK, homework+"create", assignments.Request{Work: classload.Work, Due: due.UnixMilli()}, &made)
-	a := &modelAssignment{Teacher: assignments.Request{ID: made.ID, Key: made.Key}, Due: due, Deletes: due.Add(c.KeepWork),
-		Students: map[string]*modelStudent{}}
+	a := &modelAssignment{Teacher: assignments.Request{ID: made.ID, Key: made.Key}, Class: made.Course, Due: due,
+		Deletes: due.Add(c.KeepWork), Students: map[string]*modelStudent{}}
 	c.Assignments = append(c.Assignments, a)
 	return a
 }
@@ -235,12 +236,12 @@ func (c *course) check() (newLosses int) {
 		if a.Deleted || a.HiddenFor != nil {
 			c.expect(http.StatusNotFound, homework+"roster", a.Teacher, nil)
 			if !a.Deleted {
-				want[a.Teacher.ID] = -1
+				want[a.Teacher.ID], want[a.Class] = -1, -1
 			}
 			continue
 		}
 		losses, fresh := c.checkAssignment(a)
-		want[a.Teacher.ID] = losses
+		want[a.Teacher.ID], want[a.Class] = losses, 0
 		newLosses += fresh
 	}
 	for _, r := range c.Rooms {

@@ -57,7 +57,10 @@ func TestAReleasesDataMovesToPostgreSQLAndIsAdministered(t *testing.T) {
 		t.Fatalf("the listing is %+v, %v", listing, err)
 	}
 	for _, item := range listing.Items {
-		if _, err := a.Delete(t.Context(), admin.Request{Target: item.ID}); err != nil || item.Bytes == 0 || item.State() != "active" {
+		if item.Kind != admin.Class { // it goes with its only assignment
+			_, err = a.Delete(t.Context(), admin.Request{Target: item.ID})
+		}
+		if err != nil || item.Bytes == 0 || item.State() != "active" {
 			t.Errorf("deleting %+v: %v", item, err)
 		}
 	}

@@ -91,7 +91,7 @@ func unpackReleased(t *testing.T, folder string) (dir string, contents releasedC
 	return dir, contents
 }
 
-// sweepAt sweeps the rooms and assignments at a time, after so much uptime.
+// sweepAt sweeps the rooms and classes at a time, after so much uptime.
 func (s *site) sweepAt(now time.Time, uptime time.Duration) {
 	s.t.Helper()
 	s.until("the server's own first sweep is over", func() bool {
@@ -100,7 +100,7 @@ func (s *site) sweepAt(now time.Time, uptime time.Duration) {
 		return s.h.uptime != retention.Meter{}
 	})
 	up := retention.Uptime{Total: uptime, Process: uptime}
-	if err := errors.Join(s.h.sweepAssignments(now, up), s.h.sweep(now, up)); err != nil {
+	if err := errors.Join(s.h.sweepClasses(now, up), s.h.sweep(now, up)); err != nil {
 		s.t.Fatal(err)
 	}
 }

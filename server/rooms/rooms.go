@@ -61,6 +61,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/server/internal/coursework/assignments"
+	"quorumlab/server/internal/coursework/classes"
 	"quorumlab/server/internal/storage/importer"
 	"quorumlab/server/internal/storage/retention"
 	"quorumlab/server/rooms/journal"
@@ -111,7 +112,8 @@ type Rooms struct {
 	sweeping sync.Mutex // guards uptime
 	uptime   retention.Meter
 
-	arrivals assignments.Arrivals
+	arrivals  assignments.Arrivals
+	summaries classes.Summaries
 
 	mu      sync.Mutex
 	journal *journal.Journal // nil until it is open

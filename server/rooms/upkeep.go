@@ -1,7 +1,6 @@
 package rooms
 
 import (
-	"context"
 	"errors"
 	"log/slog"
 	"time"
@@ -80,7 +79,7 @@ func (h *Rooms) awaitSweep(repairs int) {
 	}
 }
 
-// sweepAll sweeps the classes, the assignments, the rooms and the transfer codes.
+// sweepAll sweeps the classes with their homework, the rooms and the transfer codes.
 func (h *Rooms) sweepAll() error {
 	h.sweeping.Lock()
 	defer h.sweeping.Unlock()
@@ -89,43 +88,17 @@ func (h *Rooms) sweepAll() error {
 		return err
 	}
 	now := h.now()
-	return errors.Join(h.sweepClasses(now, up), h.sweepAssignments(now, up), h.sweep(now, up), h.journal.DropOnceCodes(h.ctx, time.Hour),
-		importer.Sweep(h.ctx, h.journal, up))
-}
-
-// sweepAssignments hides, restores and purges assignments.
-func (h *Rooms) sweepAssignments(now time.Time, up retention.Uptime) error {
-	store := h.assignmentStore(nil)
-	store.Now = func() time.Time { return now }
-	return h.sweepCoursework(store, admin.Assignment, up)
+	return errors.Join(h.sweepClasses(now, up), h.sweep(now, up), h.journal.DropOnceCodes(h.ctx, time.Hour), importer.Sweep(h.ctx, h.journal, up))
 }
 
 func (h *Rooms) sweepClasses(now time.Time, up retention.Uptime) error {
 	store := h.classStore()
 	store.Now = func() time.Time { return now }
-	return h.sweepCoursework(store, admin.Class, up)
-}
-
-// coursework is what the sweep and the administrator do with classes and assignments alike.
-type coursework interface {
-	IDs(ctx context.Context) ([]string, error)
-	Sweep(ctx context.Context, id string, up retention.Uptime) (retention.Step, error)
-	Extend(ctx context.Context, id string, deletes int64) error
-	ReplaceTeacherKey(ctx context.Context, id string) (string, error)
-	Discard(ctx context.Context, id string) error
-}
-
-// courseworkStores returns the stores by the kind of their items.
-func (h *Rooms) courseworkStores() map[string]coursework {
-	return map[string]coursework{admin.Class: h.classStore(), admin.Assignment: h.assignmentStore(nil)}
-}
-
-func (h *Rooms) sweepCoursework(store coursework, kind string, up retention.Uptime) error {
 	ids, failed := store.IDs(h.ctx)
 	for _, id := range ids {
 		step, err := store.Sweep(h.ctx, id, up)
 		failed = errors.Join(failed, err)
-		h.noteStep(step, kind, id)
+		h.noteStep(step, admin.Class, id)
 	}
 	return failed
 }

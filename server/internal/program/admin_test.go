@@ -89,13 +89,13 @@ func TestAnAdministratorManagesAnAssignment(t *testing.T) {
 	if days := (a.teacher.Deletes - a.teacher.Due) / 86_400_000; days != 30 {
 		t.Errorf("the work is kept for %d days", days)
 	}
-	a.admin(0, id+"  assignment  active  0.6 kB  1 ", "list")
+	a.admin(0, id+"  assignment  active  0.4 kB  1 ", "list")
 	a.admin(0, "until 2200-01-31", "extend", a.site+"/assignments/"+id+"/results", "--until", "2200-01-31")
 	a.admin(0, "2200-01-31  Echo with retries", "list")
 	a.admin(1, "that date has passed", "extend", id, "--until", "2001-01-31")
 	a.admin(2, "needs --until", "extend", id)
 
-	key := a.admin(0, a.site+"/assignments/"+id+"/results#teacher=", "teacher-link", id)
+	_, key, _ := strings.Cut(a.admin(0, a.site+"/classes/", "teacher-link", id), "#teacher=")
 	a.ask("roster", a.teacher, http.StatusForbidden)
 	a.teacher.Key = key
 

@@ -4,10 +4,12 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
+	"slices"
 	"strings"
 )
 
-// Damage is never stored. It is derived from what the documents lack, so it ends when a text is stored again or a backup is restored.
+// Damage is derived from what the documents lack, so it ends when the work is handed in again or a backup is restored.
 
 // isLost reports whether the text of a version is missing.
 func (s Store) isLost(ctx context.Context, a assignment, v *version) (bool, error) {
@@ -53,9 +55,14 @@ func (s Store) listing(ctx context.Context, id, pattern string) (listing, error)
 
 func studentOf(name string) string { return strings.Split(name, ".")[1] }
 
-// lostRecords returns the set of the students who have documents, but no record.
-func (l listing) lostRecords() map[string]bool {
+// lostRecords returns the set of the students who have documents, but no record, or only one that has replaced a lost one.
+func (l listing) lostRecords(records ...record) map[string]bool {
 	students := map[string]bool{}
+	for _, rec := range records {
+		if rec.Lost {
+			students[rec.student] = true
+		}
+	}
 	for name := range l {
 		if student := studentOf(name); !l[recordName(student)] {
 			students[student] = true
@@ -64,11 +71,39 @@ func (l listing) lostRecords() map[string]bool {
 	return students
 }
 
-// whyMissing explains a missing document: it is damaged if any trace of it, or of what depends on it, remains.
-func (s Store) whyMissing(ctx context.Context, id, traces string, damaged, unknown error) error {
-	names, err := s.Journal.Names(ctx, id, traces)
-	if len(names) > 0 {
-		return damaged
+// whyMissing tells a deleted or unknown assignment from one whose own document the store has lost.
+func (s Store) whyMissing(ctx context.Context, id string) error {
+	traces, err := s.Journal.Names(ctx, id, ">")
+	if len(traces) > 0 {
+		return ErrDamaged
 	}
-	return cmp.Or(err, unknown)
+	return cmp.Or(err, error(ErrGone))
+}
+
+// losses has a sentence for each lost record and submission. It reads no text, and the class's roster only if there is a loss.
+func (s Store) losses(ctx context.Context, a assignment) (losses []string, _ error) {
+	records, errRecords := s.readRecords(ctx, a)
+	listed, errListed := s.listing(ctx, a.id, "student.>")
+	if err := errors.Join(errRecords, errListed); err != nil {
+		return nil, err
+	}
+	lost := listed.lostRecords(records...)
+	isMissing := func(v *version) bool { return v != nil && !listed[textName(v.Row, v.Text)] }
+	records = slices.DeleteFunc(records, func(rec record) bool { return !isMissing(rec.OnTime) && !isMissing(rec.Late) })
+	if len(lost) == 0 && len(records) == 0 {
+		return nil, nil
+	}
+	all, err := s.roster(ctx, a)
+	for _, student := range all.Students {
+		for _, r := range []*Receipt{student.OnTime, student.Late} {
+			if r != nil && r.Damaged {
+				losses = append(losses, fmt.Sprintf("The text of attempt %d by %s is lost.", r.Attempt, student.Name))
+			}
+		}
+		if lost[student.Student] {
+			delete(lost, student.Student)
+			losses = append(losses, fmt.Sprintf("The receipts of %s are lost.", student.Name))
+		}
+	}
+	return append(losses, slices.Repeat([]string{"A student's name and receipts are lost."}, len(lost))...), err
 }

@@ -3,23 +3,20 @@
 // An assignment is a set of documents in the journal's coursework bucket, under an ID like a room's. It has no log, so nothing in it is
 // broadcast.
 //
-//	assignment               what is assigned, the dates, the grading secret and the hash of the teacher's key
-//	student.S.record         a name, the hash of a key, and the receipts; S is derived from the name, which makes names unique
+//	assignment               what is assigned, the deadline, the grading secret and the ID of its class
+//	student.S.record         the receipts of S, a row of the class's roster
 //	student.S.text.T         one version of the work, named by a receipt
 //
-// A text is stored before the record that names it, and a record is replaced only if it hasn't changed since it was read. So
-// every receipt has its text, whenever a server stops and however many servers there are. If the disk loses a text, its receipt is
-// marked as damaged until the student hands the same text in again.
+// A text commits with the record that names it, so every receipt has its text, whenever a server stops and however many servers there
+// are. If the disk loses a text, its receipt is marked as damaged until the student hands the same text in again.
 //
 // For example, a student hands in a text before the deadline, and another after it. The record then has two receipts, one on time and
 // one late, each of which names its text by its SHA-256. A third text would replace the late one. But if the response to the first
 // was lost, and the browser repeats that request after the deadline, the text is the same, so it keeps its on-time receipt.
 //
-// Deleting an assignment or a student leaves a permanent marker in place of its first document. After its deletion date an assignment is
-// hidden, and package retention decides when it is purged.
-//
-// A class's homework (package classes) is an assignment without keys or names. Its requests take the class's keys, S is a row of the
-// class's roster, and it is deleted with the class. It refuses join, relink, remove, locked and deletes with the code class.
+// Every assignment is the homework of a class (package classes), which has the keys, the names and the deletion date. The request create
+// makes a class with one assignment, which is joinable: join, relink, remove, locked and deletes act on its class, and package classes
+// handles them. Other homework refuses those with the code class.
 //
 // # Requests
 //
@@ -27,7 +24,7 @@
 // milliseconds since 1970, by the server's clock. A teacher sends {"id","key"}, and a student {"id","student","key"}.
 //
 //	VERB     from       also sends           gets
-//	create   anyone     work due class       [Created]. Like a room, it needs the site's access key, as "access", if there is one
+//	create   anyone     work due class       [Created], in a new class. Like a room, it needs the site's access key, if any, as "access"
 //	about    anyone     id                   [About]
 //	join     anyone     id name key text     [Own]. The student's browser chooses the key, so the request can be repeated
 //	own      a student  attempt              [Own], with that submission's text or, by default, the newest draft or submission
@@ -39,7 +36,7 @@
 //	change   a teacher  due deletes locked   [Roster]. While it is locked, no new student can join
 //	relink   a teacher  student              [Link], with a new key. The old one stops working
 //	remove   a teacher  student              [Roster], without anything of that student
-//	delete   a teacher                       {}
+//	delete   a teacher                       {}. A joinable assignment takes its class with it, unless that has more in it
 //
 // A join's text is optional, and is not stored. A hand-in of that text is dated from the join, so waiting to join makes no one late.
 //

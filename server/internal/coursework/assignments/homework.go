@@ -2,21 +2,22 @@ package assignments
 
 import "context"
 
-// Homework is an assignment that belongs to a class. The class has its keys, its students' names and its deletion date.
-
 // ClassPrefix and a class's ID are the owner of its documents. Every change of its homework holds that owner's lock.
 const ClassPrefix = "class-"
 
-// A Course is a class, as its homework sees it at one moment.
+// A Course is a class, as its homework sees it at one moment. It has the keys, the students' names and the deletion date.
 type Course interface {
 	DeletionDate() int64
 	TaughtWith(key string) bool
-	// MemberWith returns the student whom a key admits, and the key's own row. It refuses any other key.
-	MemberWith(ctx context.Context, key string) (m Member, row string, err error)
+	// MemberWith returns the student whom a key admits, and the key's own row. It refuses any other key. student is the ID that came
+	// with the key, if any.
+	MemberWith(ctx context.Context, key, student string) (m Member, row string, err error)
 	Members(ctx context.Context) ([]Member, error)
 	RowsOf(student string) []string
-	// DropHomework purges what the class has of a deleted assignment.
-	DropHomework(ctx context.Context, id string) error
+	// LostRows lists the rows whose names and keys the store has lost.
+	LostRows(ctx context.Context) ([]string, error)
+	// Joining says whether an assignment's link lets students join the class, and whether the teacher has locked it.
+	Joining(assignment string) (joinable, locked bool)
 }
 
 // Courses looks up a class, even an expired one. It returns ErrGone if the class is deleted.
@@ -30,19 +31,6 @@ type Member struct {
 	Rows    []string // Student, and the rows that were merged into it
 }
 
-// CreateHomework stores a new assignment of a class. The caller holds the class's lock.
-func (s Store) CreateHomework(ctx context.Context, class, work string, due int64) (About, error) {
-	course, err := s.Courses(ctx, class)
-	if err != nil {
-		return About{}, err
-	}
-	a, err := s.prepare(assignment{Course: class, course: course}, work, due)
-	if err != nil {
-		return About{}, err
-	}
-	return s.about(a), s.keep(ctx, a)
-}
-
 // Receipts returns what a member has drafted and handed in, without any text.
 func (s Store) Receipts(ctx context.Context, id string, m Member) (Own, error) {
 	a, err := s.assignment(ctx, id)
@@ -53,17 +41,22 @@ func (s Store) Receipts(ctx context.Context, id string, m Member) (Own, error) {
 	return s.own(a, rec), err
 }
 
+// Submissions is like Roster, without a key.
+func (s Store) Submissions(ctx context.Context, id string) (Roster, error) {
+	return view(ctx, s, id, s.stored, s.roster)
+}
+
 // Erase deletes the work of one row. The caller holds the class's lock.
 func (s Store) Erase(ctx context.Context, id, row string) error {
 	return s.Journal.Forget(ctx, id, allNames(row))
 }
 
-// memberRecord reads the record of one of a member's rows, with the others as merged. A row without work has an empty record.
+// memberRecord reads the record of one of a member's rows, with the others as merged.
 func (s Store) memberRecord(ctx context.Context, a assignment, m Member, own string) (record, error) {
 	stored := map[string]record{}
 	for _, row := range m.Rows {
 		rec, err := s.record(ctx, a, row)
-		if err := ignore(err, errNoStudent); err != nil {
+		if err != nil {
 			return record{}, err
 		}
 		stored[row] = rec
@@ -87,7 +80,7 @@ func memberRecords(ctx context.Context, course Course, records []record) (all []
 func (m Member) record(stored map[string]record, own string) record {
 	rec := stored[own]
 	rec.student = own
-	rec.member = &m
+	rec.member = m
 	for _, row := range m.Rows {
 		if row != own {
 			rec.merged = append(rec.merged, stored[row])

@@ -46,9 +46,11 @@ type About struct {
 	Locked  bool   `json:"locked"`  // no new student can join
 	Now     int64  `json:"now"`
 	Course  string `json:"course,omitempty"` // the ID of the class whose homework it is
+
+	Joinable bool `json:"joinable,omitempty"` // its class was made with it, so its link lets students join by name unless it is locked
 }
 
-// Created is a new assignment with its teacher's key.
+// Created is a new assignment with the teacher's key of its new class.
 type Created struct {
 	About
 	Key string `json:"key"`
@@ -94,9 +96,9 @@ type Roster struct {
 	Students []Student `json:"students"`        // in the order in which they joined
 
 	DeletesMax   int64 `json:"deletesMax"`             // the latest deletion date that the teacher can choose now
-	LostStudents int   `json:"lostStudents,omitempty"` // students who are not listed, because the store has lost their records
+	LostStudents int   `json:"lostStudents,omitempty"` // students whose receipts are not listed, because the store has lost their records
 
-	// SpecHash is the SHA-256 of the material's spec as it is now. Only a class's homework has it, while the site has the material.
+	// SpecHash is the SHA-256 of the material's spec as it is now. It is omitted once the site lacks the material.
 	SpecHash string `json:"specHash,omitempty"`
 }
 

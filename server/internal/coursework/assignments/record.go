@@ -3,7 +3,6 @@ package assignments
 import (
 	"cmp"
 	"context"
-	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"regexp"
@@ -12,23 +11,20 @@ import (
 	"quorumlab/server/rooms/journal"
 )
 
-// A record is a student's document.
+// A record is the document with the receipts of one row of the class's roster.
 type record struct {
-	Name     string   `json:"name"`
-	Joined   int64    `json:"joined"`
-	KeyHash  []byte   `json:"keyHash"`
 	Attempts int      `json:"attempts,omitempty"`
 	OnTime   *version `json:"onTime,omitempty"`
 	Late     *version `json:"late,omitempty"`
 	Draft    *version `json:"draft,omitempty"`
+	Lost     bool     `json:"lost,omitempty"` // the store lost the record before this one, and nothing has been handed in since
 
 	student string
 	texts   []string // the texts that the stored record names
 
 	lostDraft string // the hash of a draft that markLost has dropped
 
-	// Only for homework, whose records have no name or key.
-	member *Member
+	member Member
 	merged []record // the records of the member's other rows
 }
 
@@ -40,25 +36,21 @@ type version struct {
 
 var studentID = regexp.MustCompile(`^[0-9a-f]{24}$`)
 
-func (s Store) studentFor(id, name string) string {
-	return hex.EncodeToString(hash(id + " " + s.Skeleton(name))[:12])
-}
-
 func recordName(student string) string     { return "student." + student + ".record" }
 func textName(student, text string) string { return "student." + student + ".text." + text }
 func allNames(student string) string       { return "student." + student + ".>" }
 
-// record reads a student's record, or returns errNoStudent.
+// record reads a row's record. A row without work has an empty one.
 func (s Store) record(ctx context.Context, a assignment, student string) (record, error) {
 	if !studentID.MatchString(student) {
-		return record{}, errNoStudent
+		return record{}, nil
 	}
 	text, err := s.Journal.Get(ctx, a.id, recordName(student))
 	if errors.Is(err, journal.ErrNothing) {
-		err = errNoStudent
+		return record{student: student, Lost: errors.Is(err, journal.ErrLost)}, nil
 	}
 	if err != nil {
-		return record{student: student}, err
+		return record{}, err
 	}
 	return parseRecord(a, student, text)
 }
@@ -135,10 +127,8 @@ func (v *version) receipt() *Receipt {
 }
 
 func (r record) row() Student {
-	if m := r.member; m != nil {
-		r.student, r.Name, r.Joined = m.Student, m.Name, m.Joined
-	}
-	return Student{Student: r.student, Name: r.Name, Joined: r.Joined, OnTime: r.OnTime.receipt(), Late: r.Late.receipt()}
+	m := r.member
+	return Student{Student: m.Student, Name: m.Name, Joined: m.Joined, OnTime: r.OnTime.receipt(), Late: r.Late.receipt()}
 }
 
 // readText returns the text of a version, or errLostText.

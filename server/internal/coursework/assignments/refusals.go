@@ -20,6 +20,8 @@ var (
 	ErrExpired = Refusal{http.StatusNotFound, "gone", "This assignment has expired. The site administrator can still restore it for a few days."}
 	// ErrDamaged is returned for an assignment whose own document the store has lost.
 	ErrDamaged = Refusal{http.StatusConflict, "damaged", "A storage failure on the server damaged this assignment. Ask the site administrator to restore a backup."}
+	// ErrTeacherKey is returned for a teacher's request with another key.
+	ErrTeacherKey = Refusal{http.StatusForbidden, "pass", "Only the teacher can do this. This teacher link is incomplete or has been replaced. Open the latest one, or ask the site administrator for a new one."}
 	// ErrTooLarge is returned for a text over [TextMax].
 	ErrTooLarge = Refusal{http.StatusRequestEntityTooLarge, "limit", fmt.Sprintf("Your work is too large: the limit is %d KiB. Shorten it and try again.", TextMax>>10)}
 
@@ -30,26 +32,16 @@ var (
 	errSooner     = Refusal{http.StatusBadRequest, "malformed", "The deletion date can only be postponed. To remove the work now, delete the assignment."}
 	errKeptLong   = Refusal{http.StatusBadRequest, "limit", "The deletion date can be postponed by up to a year. Choose an earlier date, and extend it again later."}
 
-	errAfterClass   = Refusal{http.StatusBadRequest, "limit", "This deadline is after the class's deletion date. Choose an earlier one, or extend the term."}
-	errClassDecides = Refusal{http.StatusConflict, "class", "This is homework for a class. Manage its students and its deletion date on the class's page."}
-	errJoinClass    = Refusal{http.StatusConflict, "class", "This is homework for a class. Join with the class code, or open your private link."}
+	errAfterClass = Refusal{http.StatusBadRequest, "limit", "This deadline is after the class's deletion date. Choose an earlier one, or extend the term."}
 
-	errLostText    = Refusal{http.StatusConflict, "damaged", "A storage failure on the server damaged this submission. Handing in the same work again restores it, with its original time."}
-	errLostStudent = Refusal{http.StatusForbidden, "lost", "A storage failure on the server damaged your record. Join again, hand in your work again, and tell your teacher."}
+	errLostText = Refusal{http.StatusConflict, "damaged", "A storage failure on the server damaged this submission. Handing in the same work again restores it, with its original time."}
 
-	errTeacherKey = Refusal{http.StatusForbidden, "pass", "Only the teacher can do this. This teacher link is incomplete or has been replaced. Open the latest one, or ask the site administrator for a new one."}
-	errStudentKey = Refusal{http.StatusForbidden, "pass", "Your private link no longer works. Your teacher has replaced it, or deleted your work. Ask them for a new link."}
-	errNoStudent  = Refusal{http.StatusNotFound, "malformed", "This student is not in the assignment."}
-	errNoVersion  = Refusal{http.StatusNotFound, "malformed", "That version was not handed in, or a newer one has replaced it."}
+	errNoVersion = Refusal{http.StatusNotFound, "malformed", "That version was not handed in, or a newer one has replaced it."}
 
 	errNewKey    = Refusal{http.StatusBadRequest, "malformed", `Field "key" must have 26 to 64 random letters and digits.`}
 	errNoName    = Refusal{http.StatusBadRequest, "malformed", "Enter your name."}
 	errLongName  = Refusal{http.StatusBadRequest, "limit", fmt.Sprintf("A name can have at most %d characters.", NameMax)}
 	errInvisible = Refusal{http.StatusBadRequest, "malformed", "Your name contains an invisible or control character. Type it again without pasting."}
-	errTaken     = Refusal{http.StatusConflict, "taken", "That name is already in use in this assignment. If it’s you, open your private link, or ask your teacher for a new one. If it’s a classmate, add an initial to your name."}
-	errLookalike = Refusal{http.StatusConflict, "taken", "This name looks too much like that of someone who has already joined. Add your surname or student number. If you joined before, open your private link."}
-	errLocked    = Refusal{http.StatusForbidden, "locked", "Your teacher has closed this assignment to new students. Ask them to unlock it."}
-	errCrowded   = Refusal{http.StatusConflict, "limit", fmt.Sprintf("This assignment has reached its limit of %d students. Tell your teacher.", StudentsMax)}
 	errStale     = Refusal{http.StatusConflict, "stale", "You have newer work on another device. Choose which version to continue with."}
 	errEmpty     = Refusal{http.StatusBadRequest, "malformed", "There is nothing to hand in: your work is empty."}
 )

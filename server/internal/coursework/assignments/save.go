@@ -25,19 +25,34 @@ func (w saving) save(ctx context.Context) (Own, error) {
 		r.arrived = w.Now()
 	}
 	w.version = version{Receipt{At: r.arrived.UnixMilli(), SHA256: digest(r.Text), Bytes: len(r.Text)}, rand.Text()}
-	isSent := func(v *version) bool { return sameText(v, w.version) }
-	return update(ctx, w.Store, r.ID, w.assignment, func(ctx context.Context, a assignment) (Own, error) {
-		rec, err := w.student(ctx, a, r)
-		if err == nil {
-			err = w.store(ctx, a, &rec)
-		}
-		if err == nil {
-			err = w.markLost(ctx, a, &rec, isSent)
-		}
-		own := w.own(a, rec)
-		own.Receipt = rec.submitted(isSent).receipt()
-		return own, err
+	class, err := w.ClassOf(ctx, r.ID)
+	if err != nil {
+		return Own{}, err
+	}
+	var own Own
+	err = w.Journal.Update(ctx, ClassPrefix+class, func(ctx context.Context) (err error) {
+		own, err = w.saveLocked(ctx)
+		return err
 	})
+	return own, err
+}
+
+func (w saving) saveLocked(ctx context.Context) (Own, error) {
+	a, err := w.assignment(ctx, w.request.ID)
+	if err != nil {
+		return Own{}, err
+	}
+	isSent := func(v *version) bool { return sameText(v, w.version) }
+	rec, err := w.student(ctx, a, w.request)
+	if err == nil {
+		err = w.store(ctx, a, &rec)
+	}
+	if err == nil {
+		err = w.markLost(ctx, a, &rec, isSent)
+	}
+	own := w.own(a, rec)
+	own.Receipt = rec.submitted(isSent).receipt()
+	return own, err
 }
 
 // store writes the text and the record, and deletes the texts that they replace.

@@ -1,25 +1,24 @@
 package assignments
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"crypto/sha256"
-	"crypto/subtle"
 	"encoding/json"
 	"errors"
 	"time"
 
 	"github.com/google/uuid"
 
-	"quorumlab/server/internal/storage/retention"
 	"quorumlab/server/rooms/journal"
 )
 
 // Limits.
 const (
 	TextMax     = 64 << 10 // bytes in a submission or draft
-	StudentsMax = 500
-	NameMax     = 80 // characters
+	StudentsMax = 500      // who join by an assignment's link
+	NameMax     = 80       // characters
 )
 
 // Space is the part of [journal.Journal] that rations storage. Submissions may use the reserve; new assignments, students and drafts may not.
@@ -35,12 +34,10 @@ type Materials func(work string) (Material, bool)
 type Store struct {
 	Journal   *journal.Bucket
 	Space     Space
-	Retention time.Duration // from a deadline to the deletion
+	Retention time.Duration // from the end of a term to the deletion
 	Materials Materials
 	Courses   Courses
 	Now       func() time.Time
-	// Skeleton returns the form of a name that names which look alike share.
-	Skeleton func(name string) string
 }
 
 // RecordName is the document that every assignment has.
@@ -51,59 +48,41 @@ type assignment struct {
 	Work    string `json:"work"`
 	Title   string `json:"title"`
 	Page    string `json:"page"`
-	Class   string `json:"class,omitempty"`
-	Course  string `json:"course,omitempty"`
+	Room    string `json:"class,omitempty"` // whose results include it
+	Course  string `json:"course"`
 	Created int64  `json:"created"`
 	Due     int64  `json:"due"`
-	Deletes int64  `json:"deletes"`
-	Locked  bool   `json:"locked,omitempty"`
 	Secret  string `json:"secret"`
-	KeyHash []byte `json:"keyHash"`
-	retention.Mark
 
 	id     string
-	course Course // set if Course is
-}
-
-func (a assignment) taughtWith(key string) bool {
-	if a.course != nil {
-		return a.course.TaughtWith(key)
-	}
-	return opens(key, a.KeyHash)
+	course Course
 }
 
 func (s Store) about(a assignment) About {
-	return About{ID: a.id, Work: a.Work, Title: a.Title, Page: a.Page, Created: a.Created, Due: a.Due, Deletes: s.deletes(a),
-		Locked: a.Locked, Now: s.Now().UnixMilli(), Course: a.Course}
+	joinable, locked := a.course.Joining(a.id)
+	return About{ID: a.id, Work: a.Work, Title: a.Title, Page: a.Page, Created: a.Created, Due: a.Due, Deletes: a.course.DeletionDate(),
+		Locked: locked, Now: s.Now().UnixMilli(), Course: a.Course, Joinable: joinable}
 }
 
-// Create stores a new assignment.
-func (s Store) Create(ctx context.Context, r Request) (Created, error) {
+// Create stores an assignment of a class, with the work, deadline and room of a request. The caller holds the class's lock.
+func (s Store) Create(ctx context.Context, class, id string, r Request) (About, error) {
 	if r.Class != "" && !IsID(r.Class) {
-		return Created{}, errClass
+		return About{}, errClass
 	}
-	key := rand.Text()
-	a, err := s.prepare(assignment{Class: r.Class, KeyHash: hash(key)}, r.Work, r.Due)
-	if err != nil {
-		return Created{}, err
-	}
-	return Created{s.about(a), key}, s.keep(ctx, a)
-}
-
-// prepare completes a new assignment, if it can be stored.
-func (s Store) prepare(a assignment, work string, due int64) (assignment, error) {
-	m, ok := s.Materials(work)
+	m, ok := s.Materials(r.Work)
 	if !ok {
-		return a, errNoMaterial
+		return About{}, errNoMaterial
 	}
-	a.id = uuid.NewString()
-	a.Work, a.Title, a.Page = m.Work, m.Title, m.Page
-	a.Created = s.Now().UnixMilli()
-	a.Secret = rand.Text()
-	if err := s.setDeadline(&a, due); err != nil {
-		return a, err
+	course, err := s.Courses(ctx, class)
+	if err != nil {
+		return About{}, err
 	}
-	return a, s.Space.SpaceForNew()
+	a := assignment{Work: m.Work, Title: m.Title, Page: m.Page, Room: r.Class, Course: class, Created: s.Now().UnixMilli(),
+		Secret: rand.Text(), id: id, course: course}
+	if err := cmp.Or(s.setDeadline(&a, r.Due), s.Space.SpaceForNew()); err != nil {
+		return About{}, err
+	}
+	return s.about(a), s.keep(ctx, a)
 }
 
 func (s Store) keep(ctx context.Context, a assignment) error { return s.put(ctx, a.id, RecordName, a) }
@@ -111,13 +90,16 @@ func (s Store) keep(ctx context.Context, a assignment) error { return s.put(ctx,
 // About returns what anyone with the link can read.
 func (s Store) About(ctx context.Context, r Request) (About, error) {
 	a, err := s.assignment(ctx, r.ID)
-	return s.about(a), err
+	if err != nil {
+		return About{}, err
+	}
+	return s.about(a), nil
 }
 
 // assignment reads an assignment that hasn't expired.
 func (s Store) assignment(ctx context.Context, id string) (assignment, error) {
 	a, err := s.stored(ctx, id)
-	if err == nil && s.expired(a) {
+	if err == nil && s.Now().UnixMilli() > a.course.DeletionDate() {
 		return assignment{}, ErrExpired
 	}
 	return a, err
@@ -126,7 +108,7 @@ func (s Store) assignment(ctx context.Context, id string) (assignment, error) {
 // stored reads an assignment, whether or not it has expired.
 func (s Store) stored(ctx context.Context, id string) (assignment, error) {
 	a, err := s.document(ctx, id)
-	if err == nil && a.Course != "" {
+	if err == nil {
 		a.course, err = s.Courses(ctx, a.Course)
 	}
 	return a, err
@@ -143,42 +125,27 @@ func (s Store) document(ctx context.Context, id string) (assignment, error) {
 	case errors.Is(err, journal.ErrDeleted):
 		return a, ErrGone
 	case errors.Is(err, journal.ErrNothing):
-		return a, s.whyMissing(ctx, id, ">", ErrDamaged, ErrGone)
+		return a, s.whyMissing(ctx, id)
 	case err != nil:
 		return a, err
 	}
 	err = json.Unmarshal(text, &a)
+	if err == nil && a.Course == "" { // only until Adopt
+		err = ErrDamaged
+	}
 	return a, err
 }
 
-// lock returns the owner whose lock every change of the assignment holds.
-func (a assignment) lock() string {
-	if a.Course != "" {
-		return ClassPrefix + a.Course
-	}
-	return a.id
+// ClassOf returns the ID of an assignment's class, which never changes.
+func (s Store) ClassOf(ctx context.Context, id string) (string, error) {
+	a, err := s.document(ctx, id)
+	return a.Course, err
 }
 
 // A loader is [Store.assignment] or [Store.stored].
 type loader func(ctx context.Context, id string) (assignment, error)
 
-// update runs change in one transaction, on the assignment as load reads it there.
-func update[T any](ctx context.Context, s Store, id string, load loader, change func(context.Context, assignment) (T, error)) (result T, _ error) {
-	unlocked, err := s.document(ctx, id) // an assignment's class never changes
-	if err != nil {
-		return result, err
-	}
-	err = s.Journal.Update(ctx, unlocked.lock(), func(ctx context.Context) error {
-		a, err := load(ctx, id)
-		if err == nil {
-			result, err = change(ctx, a)
-		}
-		return err
-	})
-	return result, err
-}
-
-// view is like update for a function that only reads.
+// view reads an assignment and its class at one moment.
 func view[T any](ctx context.Context, s Store, id string, load loader, read func(context.Context, assignment) (T, error)) (result T, _ error) {
 	err := s.Journal.View(ctx, func(ctx context.Context) error {
 		a, err := load(ctx, id)
@@ -188,18 +155,6 @@ func view[T any](ctx context.Context, s Store, id string, load loader, read func
 		return err
 	})
 	return result, err
-}
-
-// edit changes an assignment's own document.
-func (s Store) edit(ctx context.Context, id string, load loader, change func(*assignment) error) error {
-	_, err := update(ctx, s, id, load, func(ctx context.Context, a assignment) (done struct{}, _ error) {
-		a.Deletes = s.deletes(a)
-		if err := change(&a); err != nil {
-			return done, err
-		}
-		return done, s.keep(ctx, a)
-	})
-	return err
 }
 
 func (s Store) put(ctx context.Context, id, name string, value any) error {
@@ -226,8 +181,4 @@ func IsID(id string) bool {
 func hash(text string) []byte {
 	sum := sha256.Sum256([]byte(text))
 	return sum[:]
-}
-
-func opens(key string, keyHash []byte) bool {
-	return subtle.ConstantTimeCompare(hash(key), keyHash) == 1
 }

@@ -1,34 +1,18 @@
 package assignments
 
 import (
-	"cmp"
 	"context"
 	"encoding/hex"
-	"errors"
 	"strings"
 )
 
 // student reads the record that the request's key opens.
 func (s Store) student(ctx context.Context, a assignment, r Request) (record, error) {
-	if a.course != nil {
-		m, row, err := a.course.MemberWith(ctx, r.Key)
-		if err != nil {
-			return record{}, err
-		}
-		return s.memberRecord(ctx, a, m, row)
+	m, row, err := a.course.MemberWith(ctx, r.Key, r.Student)
+	if err != nil {
+		return record{}, err
 	}
-	rec, err := s.record(ctx, a, r.Student)
-	if errors.Is(err, errNoStudent) && rec.student != "" {
-		listed, err := s.listing(ctx, a.id, allNames(rec.student))
-		if len(listed.lostRecords()) > 0 {
-			return record{}, errLostStudent
-		}
-		return record{}, cmp.Or(err, error(errStudentKey))
-	}
-	if errors.Is(err, errNoStudent) || err == nil && !opens(r.Key, rec.KeyHash) {
-		return record{}, errStudentKey
-	}
-	return rec, err
+	return s.memberRecord(ctx, a, m, row)
 }
 
 func (s Store) own(a assignment, rec record) Own {
@@ -89,7 +73,7 @@ func (s Store) HandIn(ctx context.Context, r Request) (Own, error) {
 }
 
 func placeSubmission(a assignment, rec *record, v version) {
-	rec.Draft = nil
+	rec.Draft, rec.Lost = nil, false
 	v.Late = v.At > a.Due
 	all := rec.combined()
 	last := newer(all.OnTime, all.Late)

@@ -29,17 +29,22 @@ type settings struct {
 	// Live is the meeting that was started last, until its end is recorded. Invariant: no other meeting is in progress.
 	Live string `json:"live,omitempty"`
 	News int    `json:"news,omitempty"`
+	// Joinable is the assignment that the class was made with, if any. It stays set when that is deleted, because its students' keys do.
+	Joinable string `json:"joinable,omitempty"`
+	// Nameless are the students whose names were lost before that assignment had a class, until they join again.
+	Nameless []string `json:"nameless,omitempty"`
 	retention.Mark
 }
 
 // A class is what one request has read of a class.
 type class struct {
 	settings
-	store  Store
-	id     string
-	merges merges
-	rows   map[string]row // nil until readRows, and after a row has changed
-	order  []string       // the keys of rows, in the order in which they joined
+	store   Store
+	id      string
+	merges  merges
+	rows    map[string]row   // nil until readRows, and after a row has changed
+	order   []string         // the keys of rows, in the order in which they joined
+	regrade map[gradeID]bool // nil until lostGrades
 
 	afterCommit []func(context.Context) error
 }
@@ -190,7 +195,7 @@ func (c *class) describe(typed string, termEnds int64) error {
 		return errClassName
 	case termEnds <= c.now() && !sameTerm:
 		return errTermPast
-	case termEnds > yearAfter(c.Created):
+	case termEnds > yearAfter(c.Created) && !sameTerm:
 		return errTermLong
 	}
 	c.Name, c.TermEnds = name, termEnds

@@ -61,6 +61,12 @@ func (c *class) eraseRow(ctx context.Context, row string, homework []string) err
 			return err
 		}
 	}
+	if err := c.forgetKey(ctx, row); err != nil {
+		return err
+	}
+	if err := c.forget(ctx, regradeName(row, "*")); err != nil {
+		return err
+	}
 	c.rows = nil
 	delete(c.merges.Rows, row)
 	return c.store.Journal.Delete(ctx, Owner(c.id), rowName(row), gradeName(row, "*"))

@@ -5,11 +5,13 @@
 //
 //	class         the name, the dates, the code, the hash of the teacher's key, and the meeting in progress
 //	student.R     a row: a name that was entered on one device, and whether it is admitted; R is derived from that device's key
-//	merges        which rows are one student, which keys were lost, and which rows are being deleted
+//	key.K         the row of the key with the hash K, if that row joined by an assignment's link or got a new key
+//	merges        which rows are one student, which keys were lost, and which deleted rows a room may still have
 //	meeting.M     its topics, times and attendance; M is its room's ID
 //	column.M.N    the results of one poll, round or challenge, by row, compressed with gzip
-//	homework.H    says that assignment H belongs to the class
+//	homework.H    says that assignment H belongs to the class, and changes with its grades
 //	grade.R.H     the teacher's comment, and the released grade
+//	regrade.R.H   says that the store lost that grade, until it is released again
 //
 // Work, answers and grades belong to rows, and are combined when they are read. A merge is therefore one write, which moves nothing and
 // can be undone. A student takes their ID from the row that the others were merged into. Their latest on-time submission counts.
@@ -18,8 +20,11 @@
 // the document merges records just that. Ben is now the student R1 on both devices, with the poll answers and the homework of both
 // rows. After unmerge, each row has its own again.
 //
-// A document is replaced only if it hasn't changed since it was read, so any number of servers can share a class. Deleting a student or
-// a class takes effect with its first write, and the sweep finishes what a crash interrupts.
+// A class can also be made with one assignment, by that package's request create. Students can then join by the assignment's link too,
+// with a name that no one else has entered there, while the class is open.
+//
+// Each change of a class or its homework is one transaction that holds the class's lock, so any number of servers can share a class.
+// Rooms are told afterward. If a crash comes first, the sweep has them forget a deleted student.
 //
 // # Requests
 //

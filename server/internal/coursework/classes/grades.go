@@ -18,12 +18,17 @@ func gradeName(row, homework string) string { return "grade." + row + "." + home
 type review struct {
 	Review
 	Commented int64 `json:"commented,omitempty"` // when Comment was written
+	AfterLoss bool  `json:"afterLoss,omitempty"` // Comment was written while the student's grade was lost
+
+	// Set by combineReviews.
+	isLost      bool
+	lastRelease int64 // even that of a grade which a loss hides
 }
 
 // with combines the reviews of two of a student's rows: the later comment, and the later release.
 func (r review) with(other review) review {
 	if other.Commented > r.Commented {
-		r.Comment, r.Commented = other.Comment, other.Commented
+		r.Comment, r.Commented, r.AfterLoss = other.Comment, other.Commented, other.AfterLoss
 	}
 	if other.releasedAt() > r.releasedAt() {
 		r.Released = other.Released
@@ -33,26 +38,42 @@ func (r review) with(other review) review {
 
 func (r Review) releasedAt() int64 { return cmp.Or(r.Released, &Grade{}).At }
 
-func (c *class) review(ctx context.Context, homework, student string) (all review, _ error) {
-	for _, row := range c.RowsOf(student) {
-		stored, err := read[review](ctx, c, gradeName(row, homework))
+func (c *class) review(ctx context.Context, homework, student string) (review, error) {
+	rows, stored := c.RowsOf(student), map[string]review{}
+	for _, row := range rows {
+		var err error
+		stored[row], err = read[review](ctx, c, gradeName(row, homework))
 		if err := ignore(err, journal.ErrNothing); err != nil {
 			return review{}, err
 		}
-		all = all.with(stored)
 	}
-	return all, nil
+	lost, err := c.lostGrades(ctx)
+	return combineReviews(homework, rows, stored, lost), err
+}
+
+// combineReviews returns the review of a student's rows. A lost one may have replaced the others, so they don't take its place.
+func combineReviews(homework string, rows []string, stored map[string]review, lost map[gradeID]bool) (all review) {
+	for _, row := range rows {
+		all = all.with(stored[row])
+		all.isLost = all.isLost || lost[gradeID{row, homework}]
+	}
+	all.lastRelease = all.releasedAt()
+	if all.isLost {
+		all.Released = nil
+	}
+	if all.isLost && !all.AfterLoss {
+		all.Comment = ""
+	}
+	return all
 }
 
 // reviews returns the members' reviews without their replays, each of which contains a whole program.
 func (c *class) reviews(ctx context.Context, homework string, members []assignments.Member) (map[string]Review, error) {
-	stored, err := readAll[review](ctx, c, gradeName("*", homework))
+	stored, errRead := readAll[review](ctx, c, gradeName("*", homework))
+	lost, errLost := c.lostGrades(ctx)
 	reviews := map[string]Review{}
 	for _, m := range members {
-		var all review
-		for _, row := range m.Rows {
-			all = all.with(stored[row])
-		}
+		all := combineReviews(homework, m.Rows, stored, lost)
 		if all.Released != nil {
 			all.Released.Replay = ""
 		}
@@ -60,7 +81,7 @@ func (c *class) reviews(ctx context.Context, homework string, members []assignme
 			reviews[m.Student] = all.Review
 		}
 	}
-	return reviews, err
+	return reviews, errors.Join(errRead, errLost)
 }
 
 // taughtHomework reads the request's class for the teacher, if the request's homework belongs to it.
@@ -97,6 +118,9 @@ func (c *class) graded(ctx context.Context, homework, student string) (assignmen
 
 func (c *class) editReview(ctx context.Context, homework, row string, edit func(*review)) error {
 	stored, err := read[review](ctx, c, gradeName(row, homework))
+	if errors.Is(err, journal.ErrLost) {
+		err = c.put(ctx, regradeName(row, homework), struct{}{})
+	}
 	if err := cmp.Or(ignore(err, journal.ErrNothing), c.store.Space.SpaceInReserve(documentMax)); err != nil {
 		return err
 	}
@@ -115,10 +139,14 @@ func (s Store) Comment(ctx context.Context, r Request) (done struct{}, _ error) 
 			return err
 		}
 		row := cmp.Or(work.OnTime, work.Late, &assignments.Receipt{Row: r.Student}).Row
-		return c.editReview(ctx, r.Homework, row, func(stored *review) {
-			stored.Comment = r.Comment
+		err = c.editReview(ctx, r.Homework, row, func(stored *review) {
+			stored.Comment, stored.AfterLoss = r.Comment, before.isLost
 			stored.Commented = max(c.now(), before.Commented+1)
 		})
+		if err != nil {
+			return err
+		}
+		return c.keepHomework(ctx, r.Homework)
 	})
 }
 
@@ -132,6 +160,9 @@ func (s Store) Release(ctx context.Context, r Request) (done struct{}, _ error) 
 			if err := c.release(ctx, r.Homework, student, score); err != nil {
 				return err
 			}
+		}
+		if err := c.keepHomework(ctx, r.Homework); err != nil {
+			return err
 		}
 		return c.addNews(ctx)
 	})
@@ -164,7 +195,15 @@ func (c *class) release(ctx context.Context, homework, student string, score Sco
 	if reflect.DeepEqual(grade, before.Released) {
 		return nil
 	}
-	grade.At = max(c.now(), grade.At+1)
+	grade.At = max(c.now(), before.lastRelease+1)
+	if err := c.forgetLostGrades(ctx, homework, student); err != nil {
+		return err
+	}
 	row := cmp.Or(submission, &assignments.Receipt{Row: student}).Row
-	return c.editReview(ctx, homework, row, func(stored *review) { stored.Released = grade })
+	return c.editReview(ctx, homework, row, func(stored *review) {
+		stored.Released = grade
+		if before.isLost { // an older comment on another row must not return either
+			stored.Comment, stored.Commented, stored.AfterLoss = before.Comment, before.Commented+1, false
+		}
+	})
 }

@@ -3,26 +3,45 @@ package classes
 import (
 	"cmp"
 	"context"
+	"crypto/rand"
 	"errors"
 	"slices"
+
+	"github.com/google/uuid"
 
 	"quorumlab/server/internal/coursework/assignments"
 )
 
 func homeworkName(id string) string { return "homework." + id }
 
+// A listedHomework is the document that says that an assignment belongs to the class.
+type listedHomework struct {
+	Reviews string `json:"reviews,omitempty"` // random; changes with the assignment's comments and grades
+}
+
+// keepHomework lists an assignment, and notes that its reviews have changed.
+func (c *class) keepHomework(ctx context.Context, id string) error {
+	return c.put(ctx, homeworkName(id), listedHomework{rand.Text()})
+}
+
 // Course is the [assignments.Courses] of this store.
 func (s Store) Course(ctx context.Context, id string) (assignments.Course, error) {
-	switch c, err := s.stored(id)(ctx); {
-	case errors.Is(err, ErrGone):
-		return nil, assignments.ErrGone
-	case errors.Is(err, ErrDamaged):
-		return nil, assignments.ErrDamaged
-	case err != nil:
-		return nil, err
-	default:
-		return c, nil
+	c, err := s.stored(id)(ctx)
+	if err != nil {
+		return nil, asAssignments(err)
 	}
+	return c, nil
+}
+
+// asAssignments rewords a refusal for someone who has asked for an assignment.
+func asAssignments(err error) error {
+	switch {
+	case errors.Is(err, ErrGone):
+		return assignments.ErrGone
+	case errors.Is(err, ErrDamaged):
+		return assignments.ErrDamaged
+	}
+	return err
 }
 
 // assignments returns a store that doesn't read the class again, and to which no other class's homework exists.
@@ -86,9 +105,9 @@ func (c *class) assign(ctx context.Context, work string, due int64) (Homework, e
 	if err != nil || len(all) >= HomeworkMax {
 		return Homework{}, cmp.Or(err, errHomework)
 	}
-	about, err := c.assignments().CreateHomework(ctx, c.id, work, due)
+	about, err := c.assignments().Create(ctx, c.id, uuid.NewString(), assignments.Request{Work: work, Due: due})
 	if err == nil {
-		err = c.put(ctx, homeworkName(about.ID), struct{}{})
+		err = c.keepHomework(ctx, about.ID)
 	}
 	if err != nil {
 		return Homework{}, err
@@ -102,12 +121,17 @@ func (c *class) addNews(ctx context.Context) error {
 	return c.keepSettings(ctx)
 }
 
-// DropHomework purges the grades of an assignment that has been deleted.
-func (c *class) DropHomework(ctx context.Context, id string) error {
-	if err := c.forget(ctx, gradeName("*", id)); err != nil {
+// dropHomework deletes an assignment with its grades.
+func (c *class) dropHomework(ctx context.Context, id string) error {
+	if err := c.store.Journal.Forget(ctx, id, ">"); err != nil {
 		return err
 	}
-	return c.forget(ctx, homeworkName(id))
+	for _, names := range []string{gradeName("*", id), regradeName("*", id), homeworkName(id)} {
+		if err := c.forget(ctx, names); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // Home returns a student's homework and released grades.

@@ -30,12 +30,15 @@ func (s Store) Join(ctx context.Context, r Request) (Status, error) {
 }
 
 func (c *class) join(ctx context.Context, name, key string) error {
+	if _, _, err := c.findRow(ctx, key, ""); !errors.Is(err, errNoStudent) { // a repeated request
+		return err
+	}
 	id := c.rowOf(key)
 	_, err := read[row](ctx, c, rowName(id))
 	if errors.Is(err, journal.ErrDeleted) { // a deleted student's key stays locked out
 		return errStudentKey
 	}
-	if !errors.Is(err, journal.ErrNothing) { // a repeated request
+	if !errors.Is(err, journal.ErrNothing) {
 		return err
 	}
 	joining := row{Name: name, Joined: c.now(), KeyHash: hash(key), Digits: newDigits(), State: Waiting}
@@ -97,15 +100,15 @@ func viewAsStudent[T any](ctx context.Context, s Store, r Request, read func(*cl
 }
 
 func (c *class) status(ctx context.Context, key string) (Status, error) {
-	own, student, err := c.identify(ctx, key)
+	who, err := c.identify(ctx, key, "")
 	if err != nil {
 		return Status{}, err
 	}
-	status := Status{ID: c.id, ClassName: c.Name, State: student.State, Name: student.Name, Digits: own.Digits}
+	status := Status{ID: c.id, ClassName: c.Name, State: who.student.State, Name: who.student.Name, Digits: who.own.Digits}
 	if status.State != Admitted {
 		return status, nil
 	}
-	status.Student = c.merges.studentOf(c.rowOf(key))
+	status.Student = c.merges.studentOf(who.id)
 	status.About = new(c.about())
 	return status, nil
 }

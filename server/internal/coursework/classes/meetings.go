@@ -108,7 +108,7 @@ func (c *class) tellMeeting(tell func(room string)) {
 
 // Cover notes that the meeting of a teacher's seat has reached a topic.
 func (s Store) Cover(ctx context.Context, seat Seat, topic Topic) error {
-	topic = Topic{Plan: shorten(topic.Plan), Title: shorten(topic.Title)}
+	topic = Topic{Plan: shorten(topic.Plan, titleMax), Title: shorten(topic.Title, titleMax)}
 	return s.update(ctx, seat.Class, s.stored(seat.Class), func(ctx context.Context, c *class) error {
 		return c.editMeeting(ctx, seat.Room, func(m *meeting) {
 			// A detour to the sandbox or the tables of a plan's system has that plan's title.
@@ -122,9 +122,9 @@ func (s Store) Cover(ctx context.Context, seat Seat, topic Topic) error {
 	})
 }
 
-func shorten(title string) string {
-	if letters := []rune(title); len(letters) > titleMax {
-		return string(letters[:titleMax-1]) + "…"
+func shorten(title string, lettersMax int) string {
+	if letters := []rune(title); len(letters) > lettersMax {
+		return string(letters[:lettersMax-1]) + "…"
 	}
 	return title
 }

@@ -50,9 +50,41 @@ func (m merges) isLost(id string) bool {
 	return false
 }
 
+// A lockout says why a row's key doesn't work.
+type lockout string
+
+const (
+	byMerge   lockout = "merge"   // of the student's new phone
+	byTeacher lockout = "teacher" // who has refused to lift a lockout whose merge was lost
+)
+
+// hasUnexplainedLockout reports whether a row of c.rows is locked out by a merge that the store has lost.
+func (c *class) hasUnexplainedLockout(id string) bool {
+	return c.rows[id].Lockout == byMerge && !c.merges.isLost(id)
+}
+
+// lostRows returns those of a student's rows whose keys the merges lock out.
+func (c *class) lostRows(student string) []string {
+	return slices.DeleteFunc(c.RowsOf(student), func(id string) bool { return !c.merges.isLost(id) })
+}
+
+// setLockout skips the rows that are lost.
+func (c *class) setLockout(ctx context.Context, rows []string, why lockout) error {
+	for _, id := range rows {
+		err := c.editRow(ctx, id, func(r *row) error {
+			r.Lockout = why
+			return nil
+		})
+		if err := ignore(err, errNoStudent); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // keepMerges stores the merges. Keys that lose their place in the meeting are disconnected.
 func (c *class) keepMerges(ctx context.Context) error {
-	c.tellMeeting(c.store.Rooms.Recheck)
+	c.tellMeeting(func(room string) { c.store.Rooms.Recheck(room) })
 	return c.put(ctx, mergesName, c.merges)
 }
 
@@ -87,6 +119,9 @@ func (c *class) merge(ctx context.Context, r Request) error {
 		c.merges.Rows = map[string]merge{}
 	}
 	c.merges.Rows[r.Student] = m
+	if err := c.setLockout(ctx, c.lostRows(r.Into), byMerge); err != nil {
+		return err
+	}
 	return c.keepMerges(ctx)
 }
 
@@ -97,7 +132,11 @@ func (s Store) Unmerge(ctx context.Context, r Request) (Roster, error) {
 		if err != nil {
 			return err
 		}
+		lost := c.lostRows(c.merges.studentOf(r.Student))
 		delete(c.merges.Rows, r.Student)
+		if err := c.setLockout(ctx, slices.DeleteFunc(lost, c.merges.isLost), ""); err != nil {
+			return err
+		}
 		if err := c.keepMerges(ctx); err != nil || separated.State != Admitted {
 			return err
 		}

@@ -69,7 +69,6 @@ var (
 
 	errTermLong = limit("A term can last at most a year. Choose an earlier date, and create a new class for the next term.")
 	errKeptLong = limit("The deletion date can be postponed by up to a year. Choose an earlier date, and extend it again later.")
-	errStudents = limit("This class has reached its limit of %d students. The teacher can delete or merge some.", StudentsMax)
 	errWaiting  = limit("%d people are already waiting to join. Ask your teacher to admit them, and try again.", WaitingMax)
 	errDevices  = limit("One student can have at most %d merged rows. Ask them to use their private link.", devicesMax)
 	errMeetings = limit("This class has reached its limit of %d meetings. Create a new class to continue.", MeetingsMax)
@@ -77,4 +76,18 @@ var (
 	errColumns  = limit("A meeting can keep at most %d polls, rounds and challenges.", columnsMax)
 	errComment  = limit("A comment can have at most %d characters.", CommentMax)
 	errScores   = limit("A request can release at most %d grades.", scoresMax)
+)
+
+// Refusals of the requests in joinable.go.
+var (
+	errClassDecides = refusal(http.StatusConflict, "class", "This is homework for a class. Manage its students and its deletion date on the class's page.")
+	errJoinClass    = refusal(http.StatusConflict, "class", "This is homework for a class. Join with the class code, or open your private link.")
+	errLostRow      = refusal(http.StatusForbidden, "lost",
+		"A storage failure on the server damaged your record. Join again, hand in your work again, and tell your teacher.")
+	errNotAssigned = refusal(http.StatusNotFound, "malformed", "This student is not in the assignment.")
+	errTaken       = refusal(http.StatusConflict, "taken", "That name is already in use in this assignment. If it’s you, open your private link, "+
+		"or ask your teacher for a new one. If it’s a classmate, add an initial to your name.")
+	errLookalike = refusal(http.StatusConflict, "taken", "This name looks too much like that of someone who has already joined. "+
+		"Add your surname or student number. If you joined before, open your private link.")
+	errLocked = refusal(http.StatusForbidden, "locked", "Your teacher has closed this assignment to new students. Ask them to unlock it.")
 )

@@ -103,7 +103,7 @@ func (s Store) SaveMeeting(ctx context.Context, r Request) (done struct{}, _ err
 		if err != nil || len(columns) < r.Columns {
 			return cmp.Or(err, errUnsaved)
 		}
-		m.Saved, m.Columns, m.Headline = true, r.Columns, shorten(r.Headline)
+		m.Saved, m.Columns, m.Headline = true, r.Columns, shorten(r.Headline, titleMax)
 		return c.put(ctx, meetingName(m.ID), m)
 	})
 }

@@ -31,7 +31,7 @@ func (c *class) roster(ctx context.Context) (Roster, error) {
 	all := Roster{About: c.about(), Open: c.isOpen(), DeletesMax: c.deletesMax(), Students: []Student{}, Requests: []JoinRequest{}}
 	ids, err := c.readRows(ctx)
 	listed := func(id string) Row { return Row{Student: id, Name: c.rows[id].Name, Joined: c.rows[id].Joined} }
-	skeleton := func(id string) string { return c.store.Assignments.Skeleton(c.rows[id].Name) }
+	skeleton := func(id string) string { return c.store.Skeleton(c.rows[id].Name) }
 	first := map[string]string{} // the first student who has used each name
 	for _, id := range ids {
 		if !c.isStudent(id, c.rows[id]) {
@@ -50,8 +50,11 @@ func (c *class) roster(ctx context.Context) (Roster, error) {
 	}
 	for _, id := range ids {
 		r, namesake := c.rows[id], first[skeleton(id)]
-		waits := c.waits(id)
+		waits := c.waits(id) || c.hasUnexplainedLockout(id)
 		mayBeDuplicate := c.isStudent(id, r) && !r.Checked && namesake != id
+		if namesake == c.merges.studentOf(id) {
+			namesake = ""
+		}
 		if waits || mayBeDuplicate {
 			all.Requests = append(all.Requests, JoinRequest{Row: listed(id), Digits: r.Digits, Namesake: namesake, Admitted: !waits})
 		}
@@ -59,21 +62,32 @@ func (c *class) roster(ctx context.Context) (Roster, error) {
 	return all, err
 }
 
+// studentsMax allows for all who can join by an assignment's link, although a meeting has a seat fewer.
+func (c *class) studentsMax() int {
+	if c.Joinable != "" {
+		return assignments.StudentsMax
+	}
+	return StudentsMax
+}
+
 // hasPlaces returns errStudents unless that many more students fit.
 func (c *class) hasPlaces(ctx context.Context, more int) error {
 	members, err := c.Members(ctx)
-	if len(members)+more > StudentsMax {
-		return errStudents
+	if len(members)+more > c.studentsMax() {
+		return limit("This class has reached its limit of %d students. The teacher can delete or merge some.", c.studentsMax())
 	}
 	return err
 }
 
-// Admit makes a row a student of its own.
+// Admit makes a row a student of its own. It also lifts a lockout whose merge was lost.
 func (s Store) Admit(ctx context.Context, r Request) (Roster, error) {
 	return s.changeRoster(ctx, r, func(ctx context.Context, c *class) error {
 		return c.editRow(ctx, r.Student, func(asking *row) error {
 			wasAdmitted := asking.State == Admitted
 			asking.State, asking.Checked = Admitted, true
+			if !c.merges.isLost(r.Student) {
+				asking.Lockout = ""
+			}
 			if wasAdmitted {
 				return nil
 			}
@@ -82,13 +96,17 @@ func (s Store) Admit(ctx context.Context, r Request) (Roster, error) {
 	})
 }
 
-// Refuse turns down someone who is waiting.
+// Refuse turns down someone who is waiting, or confirms a lockout whose merge was lost.
 func (s Store) Refuse(ctx context.Context, r Request) (Roster, error) {
 	return s.changeRoster(ctx, r, func(ctx context.Context, c *class) error {
 		if err := c.dropOldRefusals(ctx); err != nil {
 			return err
 		}
 		return c.editRow(ctx, r.Student, func(asking *row) error {
+			if asking.Lockout != "" && !c.merges.isLost(r.Student) {
+				asking.Lockout = byTeacher
+				return nil
+			}
 			if asking.State == Admitted || c.merges.studentOf(r.Student) != r.Student {
 				return errNotWaiting
 			}
@@ -98,11 +116,11 @@ func (s Store) Refuse(ctx context.Context, r Request) (Roster, error) {
 	})
 }
 
-// dropOldRefusals deletes the refused rows but for the newest refusedMax, so that strangers can't make the roster slow.
+// dropOldRefusals deletes the oldest refused rows to make room for one more among refusedMax, so that strangers can't make the roster slow.
 func (c *class) dropOldRefusals(ctx context.Context) error {
 	ids, err := c.readRows(ctx)
 	refused := slices.DeleteFunc(slices.Clone(ids), func(id string) bool { return c.rows[id].State != Refused })
-	for _, id := range refused[:max(0, len(refused)-refusedMax)] {
+	for _, id := range refused[:max(0, len(refused)+1-refusedMax)] {
 		c.rows = nil
 		if err := c.forget(ctx, rowName(id)); err != nil {
 			return err

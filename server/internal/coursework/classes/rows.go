@@ -8,6 +8,7 @@ import (
 	"maps"
 	"regexp"
 	"slices"
+	"strings"
 
 	"quorumlab/server/internal/coursework/assignments"
 	"quorumlab/server/rooms/journal"
@@ -21,12 +22,15 @@ type row struct {
 	Digits  string `json:"digits"`
 	State   State  `json:"state"`             // a merged row has its student's state instead
 	Checked bool   `json:"checked,omitempty"` // the teacher has said that it is a student of its own
+	// Lockout is set while the key must not work. The merges say so too, but losing them must not let a lost phone back in.
+	Lockout lockout `json:"lockout,omitempty"`
 }
 
 var rowID = regexp.MustCompile(`^[0-9a-f]{24}$`)
 
 func rowName(id string) string { return "student." + id }
 
+// rowOf returns the ID of the row that a key gets when it joins with the code.
 func (c *class) rowOf(key string) string { return hex.EncodeToString(hash(c.id + " " + key)[:12]) }
 
 // row returns errNoStudent for a row that doesn't exist or is being deleted.
@@ -79,27 +83,39 @@ func (c *class) editRow(ctx context.Context, id string, edit func(*row) error) e
 	return c.keepRow(ctx, id, r)
 }
 
-// identify returns the row of a student's key, and that of their student.
-func (c *class) identify(ctx context.Context, key string) (own, student row, err error) {
-	id := c.rowOf(key)
-	own, err = c.row(ctx, id)
-	student = own
-	if err == nil && c.merges.studentOf(id) != id {
-		student, err = c.row(ctx, c.merges.studentOf(id))
-	}
-	if err != nil || !opens(key, own.KeyHash) || c.merges.isLost(id) {
-		return row{}, row{}, cmp.Or(ignore(err, errNoStudent), errStudentKey)
-	}
-	return own, student, nil
+// An identity is the row of a student's key, and that of their student.
+type identity struct {
+	id           string // of own
+	own, student row
 }
 
-func (c *class) MemberWith(ctx context.Context, key string) (assignments.Member, string, error) {
-	_, student, err := c.identify(ctx, key)
-	if student.State != Admitted {
+// identify refuses a key that has no row, or is locked out. hint is the student's ID, if the request has one.
+func (c *class) identify(ctx context.Context, key, hint string) (who identity, err error) {
+	who.id, who.own, err = c.findRow(ctx, key, hint)
+	who.student = who.own
+	if student := c.merges.studentOf(who.id); err == nil && student != who.id {
+		who.student, err = c.row(ctx, student)
+	}
+	if err != nil || !opens(key, who.own.KeyHash) || who.own.Lockout != "" || c.merges.isLost(who.id) {
+		return identity{}, cmp.Or(ignore(err, errNoStudent), errStudentKey)
+	}
+	return who, nil
+}
+
+func (c *class) MemberWith(ctx context.Context, key, hint string) (assignments.Member, string, error) {
+	who, err := c.identify(ctx, key, hint)
+	if who.student.State != Admitted {
 		return assignments.Member{}, "", cmp.Or(err, errNotAdmitted)
 	}
-	own := c.rowOf(key)
-	return c.asMember(c.merges.studentOf(own), student), own, nil
+	return c.asMember(c.merges.studentOf(who.id), who.student), who.id, nil
+}
+
+func (c *class) LostRows(ctx context.Context) ([]string, error) {
+	ids, err := c.lost(ctx, rowName("*"))
+	for i, name := range ids {
+		ids[i] = strings.TrimPrefix(name, rowName(""))
+	}
+	return ids, err
 }
 
 // member returns an admitted student by their ID.

@@ -47,7 +47,7 @@ func (s Store) Enter(ctx context.Context, r Request) (Seat, error) {
 	if c.TaughtWith(r.Key) {
 		return c.enterAsTeacher(ctx, r.Meeting)
 	}
-	m, own, err := c.MemberWith(ctx, r.Key)
+	m, own, err := c.MemberWith(ctx, r.Key, "")
 	if err != nil || c.Live == "" {
 		return Seat{}, cmp.Or(err, errNotLive)
 	}
@@ -104,6 +104,6 @@ func (g Gate) Admits(ctx context.Context, room, who, key string) (bool, error) {
 	if g.class.TaughtWith(key) {
 		return who == participantID(room, teacherRow), nil
 	}
-	m, _, err := g.class.MemberWith(ctx, key)
+	m, _, err := g.class.MemberWith(ctx, key, "")
 	return slices.Contains(participantIDs(room, m.Rows), who), ignore(err, errStudentKey, errNotAdmitted)
 }

@@ -19,15 +19,18 @@ type Codes interface {
 	DropCode(ctx context.Context, code string) error
 }
 
-// A Store reads and writes classes. It caches nothing.
+// A Store reads and writes classes.
 type Store struct {
 	Journal     *journal.Bucket
 	Space       assignments.Space
 	Codes       Codes
 	Rooms       Rooms
 	Assignments assignments.Store
+	Summaries   *Summaries
 	Retention   time.Duration // from the end of a term to the deletion
-	Now         func() time.Time
+	// Skeleton returns the form of a name that names which look alike share.
+	Skeleton func(name string) string
+	Now      func() time.Time
 }
 
 // Owner returns the name under which the journal has a class's documents and code.

@@ -5,6 +5,7 @@ import (
 	"crypto/rand"
 	"errors"
 
+	"quorumlab/server/internal/coursework/assignments"
 	"quorumlab/server/internal/storage/retention"
 )
 
@@ -100,4 +101,18 @@ func (s Store) Discard(ctx context.Context, id string) error {
 		return c, err
 	}
 	return s.update(ctx, id, load, func(ctx context.Context, c *class) error { return c.discard(ctx) })
+}
+
+// DiscardAssignment deletes an assignment, even a damaged one.
+func (s Store) DiscardAssignment(ctx context.Context, id string) error {
+	classID, err := s.Assignments.ClassOf(ctx, id)
+	if err == nil {
+		err = asAssignments(s.update(ctx, classID, s.stored(classID), func(ctx context.Context, c *class) error {
+			return c.deleteAssignment(ctx, id)
+		}))
+	}
+	if errors.Is(err, assignments.ErrDamaged) {
+		return s.Journal.Forget(ctx, id, ">")
+	}
+	return err
 }

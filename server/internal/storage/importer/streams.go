@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"quorumlab/server/internal/coursework/classes"
 	"quorumlab/server/internal/storage/natsfiles"
 	"quorumlab/server/rooms/journal"
 )
@@ -43,6 +44,9 @@ func convert(ctx context.Context, j *journal.Journal, from source, put func(jour
 		if err := step(ctx); err != nil {
 			return nil, err
 		}
+	}
+	if err := classes.Upgrade(ctx, j); err != nil {
+		return nil, err
 	}
 	if c.lostTexts > 0 {
 		c.damage = append(c.damage, fmt.Sprintf("Lost submissions and drafts: %d.", c.lostTexts))

@@ -33,9 +33,11 @@ export interface About {
   readonly now: number;
   /** the ID of the class whose homework it is */
   readonly course?: string;
+  /** its class was made with it, so its link lets students join by name unless it is locked */
+  readonly joinable?: boolean;
 }
 
-/** Created is a new assignment with its teacher's key. */
+/** Created is a new assignment with the teacher's key of its new class. */
 export interface Created extends About {
   readonly key: string;
 }
@@ -101,9 +103,9 @@ export interface Roster extends About {
   readonly students: readonly Student[];
   /** the latest deletion date that the teacher can choose now */
   readonly deletesMax: number;
-  /** students who are not listed, because the store has lost their records */
+  /** students whose receipts are not listed, because the store has lost their records */
   readonly lostStudents?: number;
-  /** SpecHash is the SHA-256 of the material's spec as it is now. Only a class's homework has it, while the site has the material. */
+  /** SpecHash is the SHA-256 of the material's spec as it is now. It is omitted once the site lacks the material. */
   readonly specHash?: string;
 }
 
