@@ -5,7 +5,6 @@ import (
 	"flag"
 	"io"
 	"log/slog"
-	"os"
 	"sync"
 	"testing"
 
@@ -15,22 +14,19 @@ import (
 	"quorumlab/server/rooms/journal"
 )
 
-var allOnPostgres = flag.Bool("postgres", false, "put the servers in this process on PostgreSQL, unless a test brings its own files")
+var allOnPostgres = flag.Bool("postgres", false, "put the servers in this process on PostgreSQL, unless a test makes its own directory")
 
 // databases has the URL that stands in for each data directory under -postgres, so that a restarted server finds its data.
 var databases sync.Map
 
-// chooseDatabase applies the flag -postgres.
-func chooseDatabase(t testing.TB, c *journal.Config) {
-	if files, _ := os.ReadDir(c.Dir); !*allOnPostgres || c.URL != "" || len(files) > 0 {
-		return
+// chooseDatabase applies the flag -postgres. fresh is the directory that a server gets by default.
+func chooseDatabase(t testing.TB, c *journal.Config, fresh string) {
+	if *allOnPostgres && c.URL == "" && c.Dir == fresh {
+		databases.Store(fresh, pgtest.URL(t))
 	}
-	url, known := databases.Load(c.Dir)
-	if !known {
-		url = pgtest.URL(t)
-		databases.Store(c.Dir, url)
+	if url, ok := databases.Load(c.Dir); ok {
+		c.URL = url.(string)
 	}
-	c.URL = url.(string)
 }
 
 func onPostgres(url string) func(*Config) { return func(c *Config) { c.Journal.URL = url } }

@@ -55,10 +55,11 @@ func open(t testing.TB, change func(*Config)) *site {
 	logged := new(logBuffer)
 	log := slog.New(slog.NewTextHandler(io.MultiWriter(t.Output(), logged), &slog.HandlerOptions{Level: slog.LevelInfo}))
 	c := Config{Journal: journal.Config{Dir: t.TempDir(), Log: log}, Protocol: all.Protocol, Engines: stamped("one"), Unpack: Unpacking(unpack), Log: log}
+	fresh := c.Journal.Dir
 	if change != nil {
 		change(&c)
 	}
-	chooseDatabase(t, &c.Journal)
+	chooseDatabase(t, &c.Journal, fresh)
 	h := New(c)
 	mux := http.NewServeMux()
 	h.Route(mux)
