@@ -37,7 +37,7 @@ func rules() []rule {
 		{paths: []string{"README.md", "web/docs", "protocols/internal/layouttest", "server/cmd/bench", "server/cmd/cluster", "server/internal/program/completion", "server/cmd/testplan", "web/tests/shots"}},
 
 		// Tests that are not in _test.go files. A change in a test package's folder selects that package's tests.
-		{paths: []string{"web/tests/*test", "server/servertest/clonetest"}},
+		{paths: []string{"web/tests/*test", "server/servertest/clonetest", "server/internal/storage/localpg", "server/internal/storage/pgtest"}},
 
 		// The runner of real servers is a module of its own, which make test-all checks. Only the core tests read its records.
 		{paths: []string{"protocols/realtest", "protocols/analysis/conformance"}},
@@ -79,7 +79,7 @@ func rules() []rule {
 		{paths: []string{"server/internal/program/staticsite", "web/src/targets/static", "web/src/entry/static.ts", "web/src/targets/offline", "web/src/entry/offline*", "web/src/entry/wrong-path.ts", "web/src/entry/embed-origin.ts"}, suites: []string{"site", "static-site"}},
 
 		// The server
-		{paths: []string{"server/rooms/journal", "server/servertest/cluster", "server/internal/storage/filestore", "server/internal/storage/admin", "server/internal/storage/retention"}, suites: []string{"backup", "browser-room-entry"}},
+		{paths: []string{"server/rooms/journal", "server/servertest/cluster", "server/internal/storage/importer", "server/internal/storage/backups", "server/internal/storage/admin", "server/internal/storage/retention"}, suites: []string{"backup", "browser-room-entry"}},
 		{paths: []string{"server/rooms", "server/rooms/wire", "server/rooms/guest"}, suites: []string{"backup", "browser-rooms"}},
 		{paths: []string{"server/internal/pages/lesson*", "server/internal/pages/interview*", "server/internal/pages/experiment*"}, suites: []string{"site", "browser-lessons"}, narrowed: []string{"browser-lesson-page"}},
 		{paths: []string{"server/internal/pages/room*", "server/internal/pages/teach*", "server/internal/pages/desk", "web/src/pages/desk", "web/src/entry/desk.ts"}, suites: []string{"site", "browser-pages", "browser-room-entry"}},
@@ -147,11 +147,7 @@ func suites() []suite {
 			"TestEnginesThatWerePutAwayAreServedAsBefore",
 		}},
 		{name: ifAffected, pkg: "server/rooms/journal", tests: []string{
-			"TestAServerThatIsCutOffNeverAnswersFromItsOldState",
-			"TestAReadThatMeetsDamageRepairsTheStoreInsteadOfMissingData",
-			"TestHealthDetectsAnOutageWhileIdle",
-			"TestALogOutlivesTheServerThatLeadsItsCluster",
-			"TestAFullClusterCanStillBeRead",
+			"postgres_test.go", "postgres_outage_test.go", "postgres_settings_test.go", "postgres_standby_test.go",
 		}},
 		{name: ifAffected, pkg: "server/rooms", tests: []string{
 			"TestWhoIsAwayFor20SecondsIsAwayInTheLogAndWhoAnswersNoPingIsDropped",

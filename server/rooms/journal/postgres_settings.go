@@ -77,9 +77,10 @@ func checkSettings(fsync, fullPageWrites, synchronousCommit, standbys string) er
 	return nil
 }
 
-// asynchronousSQL counts the standbys that commits don't wait for. Only a role with pg_read_all_stats sees sync_state.
-const asynchronousSQL = `SELECT count(*) FROM pg_stat_replication
-	WHERE (sync_state = 'async' OR current_setting('synchronous_standby_names') = '') AND state IS DISTINCT FROM 'backup'`
+// asynchronousSQL counts the standbys that commits don't wait for. Only a role with pg_read_all_stats sees their states, in which any
+// standby is asynchronous until it has confirmed something.
+const asynchronousSQL = `SELECT count(*) FROM pg_stat_replication WHERE state IS DISTINCT FROM 'backup'
+	AND (current_setting('synchronous_standby_names') = '' OR sync_state = 'async' AND flush_lsn IS NOT NULL)`
 
 // checkStandbys warns once whenever an asynchronous standby appears.
 func (p *postgres) checkStandbys(s session) error {
