@@ -109,7 +109,7 @@ func TestWithManyClassesTheSweepAndTheListFinishDuringWrites(t *testing.T) {
 	first.h.Close()
 	s := open(t, func(c *Config) {
 		c.OpenKey = "sesame" // these classes are new, and too many for a site without one
-		chooseDatabase(t, &c.Journal)
+		chooseDatabase(t, &c.Journal, c.Journal.Dir)
 		if err := multiply(t.Context(), first.h.Journal.Dir, c.Journal, copies); err != nil {
 			t.Fatal(err)
 		}

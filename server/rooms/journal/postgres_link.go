@@ -194,8 +194,10 @@ func (l *link) probeSpace() {
 func (p *postgres) serve(l *link) {
 	var checking sync.WaitGroup
 	checking.Go(func() {
-		for pause(l.ctx, probeTime) == nil {
-			if err := l.probe(l.ctx); err != nil && sqlState(err) != diskFull {
+		for worked := time.Now(); pause(l.ctx, probeTime) == nil; {
+			if err := l.probe(l.ctx); err == nil || sqlState(err) == diskFull {
+				worked = time.Now()
+			} else if time.Since(worked) > downTime { // one failure can come from a frozen server that holds the lock
 				l.end(err)
 			}
 		}
