@@ -8,8 +8,6 @@ import (
 	"flag"
 	"fmt"
 	"maps"
-	"os"
-	"path/filepath"
 	"regexp"
 	"strings"
 	"sync/atomic"
@@ -100,11 +98,7 @@ func TestWithManyClassesTheSweepAndTheListFinishDuringWrites(t *testing.T) {
 	if copies == 0 {
 		copies, students, homework, meetings = 3, 3, 2, 2
 	}
-	first := open(t, func(c *Config) { // a file keeps it on SQLite, which multiply reads
-		if err := os.WriteFile(filepath.Join(c.Journal.Dir, "original"), nil, 0o600); err != nil {
-			t.Fatal(err)
-		}
-	})
+	first := open(t, func(c *Config) { c.Journal.Dir = t.TempDir() }) // even with -postgres, because multiply reads SQLite
 	handIn := first.newClass().holdTerm(students, homework, meetings)
 	first.h.Close()
 	s := open(t, func(c *Config) {
