@@ -192,6 +192,9 @@ func (a administration) Repair(ctx context.Context, r admin.Request) (admin.Verd
 	if err == nil {
 		err = a.journal.Repair(ctx, r.AcceptLoss)
 	}
+	if err == nil {
+		_, err = a.items(ctx) // which restores join codes
+	}
 	if err != nil {
 		return admin.Verdict{}, err
 	}

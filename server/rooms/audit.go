@@ -78,7 +78,13 @@ func (h *Rooms) classItem(ctx context.Context, id string) (admin.Item, error) {
 	item.Title, item.Students, item.Hidden = roster.Name, len(roster.Students), roster.Now > roster.Deletes
 	item.Created, item.Due, item.Expires = time.UnixMilli(roster.Created), time.UnixMilli(roster.TermEnds), time.UnixMilli(roster.Deletes)
 	item.Damage = damage
+	h.restoreCode(ctx, roster.Code, classes.Owner(id))
 	return item, err
+}
+
+// restoreCode undoes the loss of a join code, of which its class or room has a copy.
+func (h *Rooms) restoreCode(ctx context.Context, code, owner string) {
+	h.warn("rooms: failed to restore a join code", h.journal.RestoreCode(ctx, code, owner))
 }
 
 // assignmentItem leaves the number of students to the caller, who can take it from the class.
@@ -120,6 +126,7 @@ func (h *Rooms) roomItem(ctx context.Context, id string) (admin.Item, error) {
 	case other:
 		item.Damage = []string{"Poll answers, challenge attempts or the class plan are lost."}
 	}
+	h.restoreCode(ctx, rec.Code, id)
 	item.Class = rec.Class
 	item.Expires, err = h.expires(ctx, id, rec)
 	if errors.Is(err, classes.ErrGone) { // the next sweep purges it

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -13,24 +14,31 @@ import (
 	"quorumlab/server/rooms/wire"
 )
 
-// damaged stops a site, flips a bit wherever its database has a text, and starts it again.
-func (s *site) damaged(t *testing.T, text string) *site {
+// damagedBy stops a site, edits its database's file, and starts it again.
+func (s *site) damagedBy(t *testing.T, edit func([]byte) []byte) *site {
 	t.Helper()
-	dir := s.h.Journal.Dir
 	if s.h.Journal.URL != "" {
 		t.Skip("this damages SQLite's file")
 	}
+	dir := s.h.Journal.Dir
 	s.h.Close()
-	name, flipped := filepath.Join(dir, journal.DatabaseFile), []byte(text)
-	flipped[0] ^= 1
+	name := filepath.Join(dir, journal.DatabaseFile)
 	data, err := os.ReadFile(name)
 	if err == nil {
-		err = os.WriteFile(name, bytes.ReplaceAll(data, []byte(text), flipped), 0o600)
+		err = os.WriteFile(name, edit(data), 0o600)
 	}
-	if err != nil || !bytes.Contains(data, []byte(text)) {
-		t.Fatalf("%q was not damaged: %v", text, err)
+	if err != nil {
+		t.Fatal(err)
 	}
 	return open(t, func(c *Config) { c.Journal.Dir = dir })
+}
+
+// damaged flips a bit at the end of a text.
+func (s *site) damaged(t *testing.T, text string) *site {
+	t.Helper()
+	flipped := []byte(text)
+	flipped[len(flipped)-1] ^= 1
+	return s.damagedBy(t, func(data []byte) []byte { return bytes.ReplaceAll(data, []byte(text), flipped) })
 }
 
 func TestATeacherIsToldOfALostPollAnswer(t *testing.T) {
@@ -66,7 +74,7 @@ func TestARoomOpensForEveryoneUpToItsDamagedEntry(t *testing.T) {
 	} {
 		viewer := s.enterAs(hello)
 		bye := viewer.hear("bye")
-		if len(viewer.log) < intact || bytes.Contains(viewer.log[len(viewer.log)-1], []byte("elda")) || bye.Say != errCutShort.say {
+		if len(viewer.log) < intact || bytes.Contains(viewer.log[len(viewer.log)-1], []byte("Zeld")) || bye.Say != errCutShort.say {
 			t.Errorf("%s gets %d of %d entries, and then %s", who, len(viewer.log), intact, bye.text)
 		}
 	}
@@ -77,4 +85,21 @@ func TestARoomOpensForEveryoneUpToItsDamagedEntry(t *testing.T) {
 	if err != nil || len(verdict.Lost) != 1 || verdict.Items[0].State() != "damaged" {
 		t.Errorf("verifying gives %+v, %v", verdict, err)
 	}
+}
+
+func TestALostJoinCodeIsRestoredFromItsRoom(t *testing.T) {
+	t.Parallel()
+	s := open(t, nil)
+	pass := s.opened()
+	s = s.damagedBy(t, func(data []byte) []byte {
+		for _, row := range regexp.MustCompile("(?s)codes"+pass.Code+"code.{0,20}"+pass.Room).FindAllIndex(data, -1) {
+			data[row[1]-1] ^= 1
+		}
+		return data
+	})
+	verdict, err := administration{s.h}.Repair(t.Context(), admin.Request{})
+	if err != nil || len(verdict.Faults)+len(verdict.Lost) > 0 || s.h.journal.Repairs() != 1 {
+		t.Errorf("after %d repairs, verifying gives %+v, %v", s.h.journal.Repairs(), verdict, err)
+	}
+	s.joined(pass.Code, "Ben")
 }

@@ -51,6 +51,20 @@ func (j *Journal) claim(ctx context.Context, code, room string) (free bool, _ er
 	return free, err
 }
 
+// RestoreCode makes a code lead to its room again if damage has destroyed its record, and otherwise does nothing.
+func (j *Journal) RestoreCode(ctx context.Context, code, room string) error {
+	codes := j.codes()
+	if _, err := codes.Get(ctx, code, joinName); err != ErrLost {
+		return nil
+	}
+	return codes.Update(ctx, code, func(ctx context.Context) error {
+		if _, err := codes.Get(ctx, code, joinName); err != ErrLost { // it has just been dropped
+			return nil
+		}
+		return codes.Put(ctx, code, joinName, []byte(room))
+	})
+}
+
 func (j *Journal) codes() *Bucket { return &Bucket{j, CodesBucket} }
 
 // lookUp returns the record of a code that is typed in any case and spacing, or ErrNoRoom.

@@ -73,7 +73,7 @@ func (j *Journal) HasLosses(ctx context.Context) (bool, error) {
 }
 
 // Repair verifies the store, and repairs it if it is damaged. With acceptLoss, it does so even if it can't tell what is lost, and then
-// dismisses the losses that no teacher can make up for: notes, join codes and engines.
+// dismisses the losses that no teacher can make up for: notes, join codes, engines and the site's own records.
 func (j *Journal) Repair(ctx context.Context, acceptLoss bool) error {
 	report, err := j.Verify(ctx)
 	if err == nil && (len(report.Damage) > 0 || j.unrepaired() != nil) {
@@ -83,9 +83,15 @@ func (j *Journal) Repair(ctx context.Context, acceptLoss bool) error {
 		return err
 	}
 	return j.transact(ctx, writing, func(t *transaction) error {
-		gone, err := t.records(selection{`state = 2 AND bucket IN ($1, $2)`, []any{CodesBucket, buildsBucket}})
+		gone, err := t.records(selection{where: `state = 2`})
 		for _, r := range gone {
-			err = cmp.Or(err, t.forget(r.Bucket, r.Owner, ">"))
+			switch {
+			case r.Bucket == CodesBucket, r.Bucket == buildsBucket:
+				err = cmp.Or(err, t.forget(r.Bucket, r.Owner, ">"))
+			case r.Bucket == siteBucket, r.Owner == SiteOwner:
+				r.State = Deleted
+				err = cmp.Or(err, t.put(r))
+			}
 		}
 		return cmp.Or(err, t.forget(siteBucket, notesOwner, ">"))
 	})

@@ -34,7 +34,7 @@ func (j *Journal) Import(ctx context.Context, fill func(ctx context.Context, put
 			return ErrImported
 		}
 		// A server that has run on an empty database has stored its engines and its uptime.
-		if others, _ := j.summaries(ctx, `bucket <> $1 AND owner <> 'site'`, buildsBucket); len(others) > 0 {
+		if others, _ := j.summaries(ctx, `bucket <> $1 AND owner <> $2`, buildsBucket, SiteOwner); len(others) > 0 {
 			return ErrNotEmpty
 		}
 		if err := fill(ctx, t.put); err != nil {

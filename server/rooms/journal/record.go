@@ -35,6 +35,9 @@ const (
 	siteBucket   = "site"   // facts about the store itself
 )
 
+// SiteOwner has the coursework bucket's documents that belong to no class.
+const SiteOwner = "site"
+
 // A State says whether a record has a body.
 type State = int64
 

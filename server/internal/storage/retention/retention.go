@@ -70,7 +70,7 @@ type Documents interface {
 
 // The document with the total uptime, in nanoseconds.
 const (
-	totalOwner = "site"
+	totalOwner = journal.SiteOwner
 	totalName  = "uptime"
 )
 
