@@ -196,16 +196,15 @@ func (h *Rooms) readHolder(ctx context.Context, owner string) (allowance.Holder,
 	if _, closed := errors.AsType[farewell](err); err != nil && !closed {
 		return allowance.Holder{}, err
 	}
-	class := rec.Class
-	if rec.Opened == 0 {
-		about, err := h.assignmentStore(nil).About(ctx, assignments.Request{ID: owner})
-		if err != nil {
-			return allowance.Holder{}, err
-		}
-		class = about.Course
+	if rec.Class != "" {
+		return h.holderOf(ctx, classes.Owner(rec.Class))
 	}
-	if class == "" {
+	if rec.Opened != 0 {
 		return allowance.Holder{Pool: allowance.Rooms, ID: owner}, nil
 	}
-	return h.holderOf(ctx, classes.Owner(class))
+	homework, err := h.assignmentStore(nil).About(ctx, assignments.Request{ID: owner})
+	if err != nil {
+		return allowance.Holder{}, err
+	}
+	return h.holderOf(ctx, classes.Owner(homework.Course))
 }

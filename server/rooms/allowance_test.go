@@ -49,7 +49,7 @@ func TestAStrangersClassFillsOnlyThePoolOfNewClasses(t *testing.T) {
 	established, small, flood := s.establishedClass(), s.newClass(), s.newClass()
 	ana, ben := established.join("Ana"), small.join("Ben")
 	old, recent, junk := established.assign(), small.assign(), flood.assign()
-	meeting := flood.start()
+	meeting, lone := flood.start(), s.assigned("")
 	s.shrinkPools(4 << 20)
 
 	var stranger device
@@ -85,6 +85,7 @@ func TestAStrangersClassFillsOnlyThePoolOfNewClasses(t *testing.T) {
 
 	s.shrinkPools(1 << 20)
 	s.wantNoSpace("/rooms/assignments/hand-in", assignments.Request{ID: recent, Key: ben.key, Text: "more"}, limit)
+	s.wantNoSpace("/rooms/assignments/join", assignments.Request{ID: lone.ID, Name: "Dan", Key: rand.Text()}, limit)
 	established.work("hand-in", old, ana, "pass")
 	established.work("hand-in", established.assign(), established.join("Cleo"), "pass")
 	established.start()

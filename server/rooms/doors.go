@@ -135,6 +135,9 @@ func (h *Rooms) joined(ctx context.Context, from string, j wire.Joining) (pass w
 	if err != nil {
 		return pass, err
 	}
+	if err := h.pools.check(r.id); err != nil {
+		return pass, err
+	}
 	if r.cut.Load() { // nobody can join, but this pass lets them watch
 		return h.newPass(ctx, id, rec, uuid.NewString())
 	}
@@ -153,9 +156,6 @@ func (h *Rooms) joinAs(ctx context.Context, r *room, rec record, name string) (p
 	e := r.normalizeName(roomlog.Entry{Is: "join", U: uuid.NewString(), Name: name})
 	if v := r.try(e); v.Reason != "" {
 		return pass, voided(r.explainTaken(e, v))
-	}
-	if err := h.pools.check(r.id); err != nil {
-		return pass, err
 	}
 	if pass, err = h.newPass(ctx, r.id, rec, e.U); err != nil {
 		return pass, err
