@@ -9,7 +9,6 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"testing"
 	"time"
 
@@ -69,56 +68,6 @@ func TestADeadlineOnASlowDiskSyncsEachWriteOnce(t *testing.T) {
 		all.Wait()
 		if got, needed := syncs()-before, round.writes*len(students); got < needed*9/10 || got > needed*5/4 {
 			t.Errorf("%s: %d syncs for %d writes", round.verb, got, needed)
-		}
-	}
-}
-
-func TestAnUpgradeSurvivesAKillAtEachSync(t *testing.T) {
-	t.Parallel()
-	wanted, stride := 1, 7
-	if *faults >= 100 {
-		stride = 1
-	}
-	for finished := false; !finished; wanted += stride {
-		dir, want := unpackReleased(t, "testdata/released-e46bd3e")
-		server, _ := newCourseServer(t, dir)
-		trace := filepath.Join(t.TempDir(), "trace")
-		server.KeepWork, server.wrapper = 14*day, traced(t, trace, "delay_exit=10000")
-		server.launch()
-		var swept atomic.Bool
-		var sweeping sync.WaitGroup
-		killed := make(chan struct{})
-		sweeping.Go(func() { swept.Store(server.awaitSweep(killed)) })
-		(&site{t: t}).until("the upgrade gets far enough", func() bool {
-			text, _ := os.ReadFile(trace) // it appears with the first sync
-			return strings.Count(string(text), "sync(") >= wanted || swept.Load()
-		})
-		server.stop(os.Kill)
-		close(killed)
-		sweeping.Wait()
-		finished = swept.Load()
-		s := openReleased(t, dir)
-		for _, e := range want.Exchanges {
-			s.repeat(e)
-		}
-		s.h.Close()
-	}
-	if wanted < 20 {
-		t.Errorf("the upgrade was over after fewer than %d syncs", wanted)
-	}
-}
-
-// awaitSweep reports whether the server finishes a sweep before it is killed.
-func (s *courseServer) awaitSweep(killed <-chan struct{}) bool {
-	for {
-		select {
-		case <-killed:
-			return false
-		case <-time.After(5 * time.Millisecond):
-		}
-		if status, _ := s.post("/open", nil, nil); status == http.StatusOK {
-			status, _ = s.post("/tick", tick{Now: s.Now}, nil)
-			return status == http.StatusOK
 		}
 	}
 }

@@ -151,7 +151,7 @@ func suites() []suite {
 		}},
 		{name: ifAffected, pkg: "server/rooms", tests: []string{
 			"TestWhoIsAwayFor20SecondsIsAwayInTheLogAndWhoAnswersNoPingIsDropped",
-			"course_test.go", "storage_test.go", "class_term_test.go",
+			"course_test.go", "storage_test.go", "upgrade_test.go", "class_term_test.go",
 		}},
 
 		{name: "kernel", pkg: "protocols/all", tests: []string{"TestWhatIsFoundFromTheEndOfAnyScenarioIsPlayedByItsText"}},
@@ -203,6 +203,7 @@ func suites() []suite {
 		}},
 
 		{name: "backup", pkg: "server/servertest/hostingtest", tests: []string{"backup_test.go"}},
+		{name: "backup", pkg: "server/internal/storage/importer", tests: []string{"cluster_test.go"}, needs: []string{"nats-server"}},
 		{name: "hosting", pkg: "server/servertest/hostingtest", tests: []string{"proxy_test.go"}, needs: []string{"nginx"}},
 
 		{name: "release", pkg: "server/servertest/clonetest", needs: []string{"build", "size"}},

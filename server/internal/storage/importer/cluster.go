@@ -121,7 +121,7 @@ func (l *leaders) idleStreams(ctx context.Context) (map[string]streamState, erro
 	case errors.Is(err, nats.ErrNoResponders):
 		return streams, nil
 	case err == nil, errors.Is(err, context.DeadlineExceeded):
-		return nil, errInUse
+		return nil, fmt.Errorf("a client is subscribed to ql.live.>: %w", errInUse)
 	default:
 		return nil, fmt.Errorf("looking for Quorumlab servers on NATS: %w", err)
 	}

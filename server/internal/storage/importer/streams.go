@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"bytes"
 	"context"
 	"crypto/sha256"
 	"encoding/base64"
@@ -83,11 +84,9 @@ func (c *conversion) copyLogs(ctx context.Context) error {
 			lengths[room]++
 			return c.put(newRecord(journal.LogBucket, room, journal.MessageName(lengths[room]), m))
 		}
-		if lengths[room] == 0 { // a server's test of whether it can write
-			return nil
-		}
 		vote, err := voteRecord(m, words, lengths[room])
-		if err != nil {
+		isProbe := lengths[room] == 0 && len(bytes.TrimSpace(vote.Body)) == 0 // a server's test of whether it can write
+		if err != nil || isProbe {
 			return err
 		}
 		return c.put(vote)
@@ -148,11 +147,13 @@ func (c *conversion) copyDocuments(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	moved := map[string]bool{}
 	err = c.from.Read(ctx, natsfiles.Coursework, ">", func(m natsfiles.Message) error {
 		owner, name := splitDocument(m.Subject, courseworkDocuments)
 		if name == "" || unmoved[owner] { // an interrupted move left copies, which can be out of date
 			return nil
 		}
+		moved[owner] = true
 		return c.put(newRecord(journal.CourseworkBucket, owner, name, m))
 	})
 	if err != nil {
@@ -164,7 +165,7 @@ func (c *conversion) copyDocuments(ctx context.Context) error {
 		case m.Marker:
 		case len(words) == 4 && (words[2] == "code" || words[2] == "once"):
 			return c.put(newRecord(journal.CodesBucket, words[3], words[2], m))
-		case isOfAssignment(name) && unmoved[owner]:
+		case isOfAssignment(name) && !moved[owner]: // also the remains of one without assignmentName, which count as damaged
 			return c.put(newRecord(journal.CourseworkBucket, owner, name, m))
 		case name != "" && !isOfAssignment(name):
 			return c.put(newRecord(journal.RoomsBucket, owner, name, m))

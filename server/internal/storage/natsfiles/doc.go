@@ -12,7 +12,8 @@
 // after it, or an inventory that is intact and reaches it. A witness names what is missing, and those subjects are read as lost.
 //
 // A hole without a witness puts everything before it in doubt. Room logs end there. For documents, only the last versions that survive
-// can be read: see [Store.Risks]. Files that were all cut back to one moment look like a store that stopped then.
+// can be read: see [Store.Risks]. A missing block or end of a block looks like
+// NATS's own deletions if no file tells otherwise.
 //
 // The formats are those of nats-server 2.15, which all of those releases used, without compression or encryption.
 package natsfiles

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"hash/crc32"
 	"io"
-	"regexp"
 	"strings"
 )
 
@@ -16,16 +15,17 @@ import (
 type inventory struct {
 	streams map[string]*listing
 	lines   int  // the intact ones
-	cutOff  bool // its last line is unfinished
-	damaged bool // another line fails its checksum
+	damaged bool // a line fails its checksum
 }
+
+func (v inventory) intact() bool { return v.lines > 0 && !v.damaged }
 
 // A listing is the inventory of one stream.
 type listing struct {
-	entries map[string]entry  // the last one for each subject
-	purges  map[string][]line // by the part of their filter before the first wildcard
-	logs    map[uint64]string // the subjects of the messages of logs and votes, as far as their lines remain
-	last    uint64            // the highest sequence that it names
+	entries  map[string]entry  // the last one for each subject
+	purges   map[string][]line // by the part of their filter before the first wildcard
+	subjects map[uint64]string // of the messages whose lines remain
+	last     uint64            // the highest sequence that it names
 }
 
 // An entry is the state of one subject.
@@ -48,8 +48,6 @@ type line struct {
 	Lost    bool   `json:"lost"`
 }
 
-var lineStart = regexp.MustCompile(`^[0-9a-f]{1,8}($| )`)
-
 func parseLine(text []byte) (l line, intact bool) {
 	sum, text, _ := bytes.Cut(bytes.TrimSuffix(text, []byte("\n")), []byte(" "))
 	return l, string(sum) == fmt.Sprintf("%08x", crc32.ChecksumIEEE(text)) && json.Unmarshal(text, &l) == nil
@@ -58,7 +56,7 @@ func parseLine(text []byte) (l line, intact bool) {
 func parseInventory(file io.Reader) (inventory, error) {
 	v := inventory{streams: map[string]*listing{}}
 	for _, stream := range []string{Logs, Rooms, Coursework, Builds} {
-		v.streams[stream] = &listing{entries: map[string]entry{}, purges: map[string][]line{}, logs: map[uint64]string{}}
+		v.streams[stream] = &listing{entries: map[string]entry{}, purges: map[string][]line{}, subjects: map[uint64]string{}}
 	}
 	r := bufio.NewReader(file)
 	for offset := int64(0); ; {
@@ -70,10 +68,7 @@ func parseInventory(file io.Reader) (inventory, error) {
 		case intact && v.streams[l.Stream] != nil:
 			v.lines++
 			v.streams[l.Stream].add(l, offset)
-		case offset == 0 && (len(text) == 0 || text[0] == '\n'):
-		case err == io.EOF && (len(text) == 0 || lineStart.Match(text) && text[len(text)-1] != '}' && !bytes.Contains(text, []byte{0})):
-			v.cutOff = true
-		default:
+		case offset > 0 || len(text) > 0 && text[0] != '\n':
 			v.damaged = true
 		}
 		if err == io.EOF {
@@ -98,9 +93,7 @@ func (s *listing) add(l line, offset int64) {
 		e.copyAt = offset
 	}
 	s.entries[l.Subject] = e
-	if l.Stream == Logs {
-		s.logs[l.Seq] = l.Subject
-	}
+	s.subjects[l.Seq] = l.Subject
 }
 
 // purged returns the sequence up to which a subject's messages were purged.

@@ -63,7 +63,7 @@ func (s *Store) readBlock(ctx context.Context, stream string, n int, wanted []ui
 	data, err := os.ReadFile(name)
 	blockChecksummer(stream, n).split(data, func(r record) {
 		if err == nil && len(wanted) > 0 && r.seq == wanted[0] {
-			wanted = wanted[1:]
+			wanted, r = wanted[1:], s.streams[stream].refile(r)
 			err = each(Message{Subject: r.subject, Time: time.Unix(0, int64(r.time)), Data: slices.Clone(r.data), Marker: r.isMarker()})
 		}
 	}, func(gap) {})

@@ -15,6 +15,8 @@ type repair struct {
 	Lost          []string  `json:"lost"` // subjects
 	InventoryLost bool      `json:"inventoryLost"`
 	NoInventory   bool      `json:"noInventory"`
+
+	name string // of its folder
 }
 
 type removal struct {
@@ -29,40 +31,39 @@ func (r repair) wasBlind() bool {
 	return r.InventoryLost || inventory && blocks
 }
 
-// recallRepairs reports what earlier repairs may have undone. They left a lost document's previous version in place, and the next
-// write to it built on that version and cleared the inventory's mark.
-func (s *Store) recallRepairs() error {
-	folders, err := os.ReadDir(filepath.Join(s.dir, RepairsDir))
+func readRepairs(dir string) (repairs []repair, _ error) {
+	folders, err := os.ReadDir(filepath.Join(dir, RepairsDir))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return err
+		return nil, err
 	}
 	for _, folder := range folders {
 		if !folder.IsDir() {
 			continue
 		}
-		text, err := os.ReadFile(filepath.Join(s.dir, RepairsDir, folder.Name(), "report.json"))
+		text, err := os.ReadFile(filepath.Join(dir, RepairsDir, folder.Name(), "report.json"))
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return err
+			return nil, err
 		}
-		var r repair
-		if json.Unmarshal(text, &r) != nil { // the repair was interrupted before it changed anything
-			continue
-		}
-		prefix := "The earlier repair " + folder.Name()
-		if r.wasBlind() {
-			s.recall(prefix + " could not tell what was lost, so changes and deletions from before it may be undone.")
-		}
-		rewritten := slices.DeleteFunc(r.Lost, func(subject string) bool {
-			return len(s.streams[Rooms].verdicts[subject].seqs)+len(s.streams[Coursework].verdicts[subject].seqs) == 0
-		})
-		if len(rewritten) > 0 {
-			s.recall(prefix + " lost records that have been changed since, perhaps starting from an older version: " + list(rewritten) + ".")
+		if r := (repair{name: folder.Name()}); json.Unmarshal(text, &r) == nil { // without a report, it changed nothing
+			repairs = append(repairs, r)
 		}
 	}
-	return nil
+	return repairs, nil
 }
 
-func (s *Store) recall(sentence string) {
-	s.Damage = append(s.Damage, sentence)
-	s.Unnamed = append(s.Unnamed, sentence)
+// recall reports what earlier repairs may have undone. They left a lost document's previous version in place, and the next write to it
+// built on that version and cleared the inventory's mark. Unless marked is set, those marks are gone.
+func (s *Store) recall(repairs []repair, marked bool) {
+	for _, r := range repairs {
+		if r.wasBlind() {
+			s.note("The earlier repair " + r.name + " could not tell what was lost, so changes and deletions from before it may be undone.")
+		}
+		rewritten := slices.DeleteFunc(r.Lost, func(subject string) bool {
+			return marked && len(s.streams[Rooms].verdicts[subject].seqs)+len(s.streams[Coursework].verdicts[subject].seqs) == 0
+		})
+		if len(rewritten) > 0 {
+			s.note("The earlier repair " + r.name + " lost records that are missing, or were changed from an older version: " +
+				list(rewritten) + ".")
+		}
+	}
 }

@@ -26,6 +26,9 @@ type scan struct {
 	cutOff  bool     // the last block ends with an unfinished record, as after a crash
 	damaged []string // a sentence for each damaged file
 
+	listing *listing
+	trusted bool // the inventory is intact
+
 	index        index
 	indexDamaged bool
 	indexCurrent bool // nothing was written after it
@@ -52,8 +55,8 @@ type skip struct {
 	clean bool // it is between two adjacent records of one block
 }
 
-func scanStream(dir, stream string, digest func([]byte)) (*scan, error) {
-	s := &scan{stream: stream, subjects: map[string][]uint64{}, tombstones: map[uint64]bool{}}
+func scanStream(dir, stream string, v inventory, digest func([]byte)) (*scan, error) {
+	s := &scan{stream: stream, listing: v.streams[stream], trusted: v.intact(), subjects: map[string][]uint64{}, tombstones: map[uint64]bool{}}
 	file, err := os.ReadFile(filepath.Join(dir, indexFile(stream)))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
@@ -109,7 +112,7 @@ func (s *scan) addBlock(n int, data []byte, isLast bool) {
 			clean, damagedBytes = false, damagedBytes+len(r.data)+prefixBytes
 			return
 		}
-		s.addMessage(r.subject, seq, clean)
+		s.addMessage(s.refile(r).subject, seq, clean)
 		clean = true
 	}
 	blockChecksummer(s.stream, n).split(data, intact, func(g gap) {
@@ -126,6 +129,32 @@ func (s *scan) addBlock(n int, data []byte, isLast bool) {
 	if damagedBytes > 0 {
 		s.damaged = append(s.damaged, fmt.Sprintf("%s has %d damaged bytes.", blockFile(s.stream, n), damagedBytes))
 	}
+}
+
+// refile corrects a flipped bit in the length of a message's subject. That moves the start of its data, which the checksum doesn't show.
+func (s *scan) refile(r record) record {
+	if r.header != nil || s.expects(r.subject, r.seq) {
+		return r
+	}
+	both := r.subject + string(r.data[:min(len(r.data), subjectMax)])
+	for bit := 1; bit < subjectMax; bit <<= 1 {
+		if n := len(r.subject) ^ bit; n <= len(both) && s.expects(both[:n], r.seq) && validSubject.MatchString(both[:n]) {
+			r.subject, r.data = both[:n], slices.Concat([]byte(r.subject), r.data)[n:]
+			break
+		}
+	}
+	return r
+}
+
+// expects reports whether a message can have a subject, as far as the witnesses know.
+func (s *scan) expects(subject string, seq uint64) bool {
+	if listed, known := s.listing.subjects[seq]; known {
+		return listed == subject
+	}
+	if seq <= s.index.last && !s.index.dead(seq) {
+		return s.index.counts[subject] > 0
+	}
+	return !s.trusted || !isListed(subject) || seq <= max(s.listing.entries[subject].seq, s.listing.purged(subject))
 }
 
 func (s *scan) addMessage(subject string, seq uint64, clean bool) {

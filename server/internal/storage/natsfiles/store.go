@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"maps"
 	"os"
+	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -40,16 +41,21 @@ func Open(dir string) (*Store, error) {
 	if err != nil {
 		return nil, err
 	}
+	repairs, err := readRepairs(dir)
+	if err != nil {
+		return nil, err
+	}
 	digest, scans := sha256.New(), map[string]*scan{}
 	for _, stream := range slices.Sorted(maps.Keys(v.streams)) {
-		scans[stream], err = scanStream(dir, stream, func(block []byte) { digest.Write(block) })
+		scans[stream], err = scanStream(dir, stream, v, func(block []byte) { digest.Write(block) })
 		if err != nil {
 			return nil, err
 		}
 	}
 	s := &Store{Fingerprint: hex.EncodeToString(digest.Sum(nil)), dir: dir, streams: map[string]*review{}}
-	s.review(v, scans)
-	return s, s.recallRepairs()
+	s.review(v, scans, repairs)
+	s.recall(repairs, v.intact())
+	return s, nil
 }
 
 func readInventory(dir string) (inventory, error) {
@@ -64,32 +70,38 @@ func readInventory(dir string) (inventory, error) {
 	return parseInventory(file)
 }
 
-func (s *Store) review(v inventory, scans map[string]*scan) {
-	hasData := scans[Logs].used+scans[Rooms].used+scans[Coursework].used > 0
+func (s *Store) review(v inventory, scans map[string]*scan, repairs []repair) {
+	repaired := map[string]bool{}
+	for _, r := range repairs {
+		for _, subject := range r.Lost {
+			repaired[subject] = true
+		}
+	}
+	writes := scans[Logs].used + scans[Rooms].used + scans[Coursework].used
 	// The release that has coursework also keeps an inventory, which a crash can leave one write behind.
-	emptied := v.lines == 0 && len(scans[Coursework].blocks) > 0 && scans[Logs].used+scans[Rooms].used+scans[Coursework].used > 1
+	emptied := v.lines == 0 && len(scans[Coursework].blocks) > 0 && writes > 1
 	broken := v.damaged || emptied
-	trusted := v.lines > 0 && !broken && !v.cutOff
 	confirmed := true // by the indexes
 	for _, stream := range slices.Sorted(maps.Keys(scans)) {
 		c := scans[stream]
-		r := newReview(c, v.streams[stream], trusted, broken || v.cutOff && c.cutOff || !trusted && c.indexDamaged)
+		r := &review{scan: c, repaired: repaired}
+		r.decideAll(broken || !c.trusted && c.indexDamaged)
 		s.streams[stream] = r
-		required := v.lines == 0 && hasData && (stream == Logs || stream == Rooms)
+		required := v.lines == 0 && writes > 0 && (stream == Logs || stream == Rooms)
 		s.report(r, required)
 		confirmed = confirmed && (stream == Builds || c.indexCurrent || c.used == 0 && !c.cutOff)
 	}
-	if broken {
-		s.Damage = append(s.Damage, "The file named "+InventoryFile+" is damaged, empty or missing.")
-	}
-	if broken && !confirmed {
-		s.Unnamed = append(s.Unnamed, "The inventory of the imported store was damaged, so the loss of its last writes can't be ruled out.")
+	switch {
+	case broken && !confirmed:
+		s.risk("The earlier release's file " + InventoryFile + " is damaged or missing, so its last changes and deletions may be undone.")
+	case broken:
+		s.Damage = append(s.Damage, "The earlier release's file "+InventoryFile+" is damaged or missing.")
 	}
 }
 
 // report adds what is wrong with one stream. A required one must exist even if no witness says so.
 func (s *Store) report(r *review, required bool) {
-	folder := filepath.Dir(messagesDir(r.stream))
+	folder := "The earlier release's folder " + path.Dir(messagesDir(r.stream))
 	lost := r.lost()
 	restored := 0
 	for _, v := range r.verdicts {
@@ -99,7 +111,7 @@ func (s *Store) report(r *review, required bool) {
 	}
 	s.Damage = append(s.Damage, r.damaged...)
 	if restored > 0 {
-		s.Damage = append(s.Damage, fmt.Sprintf("Records that are missing from %s, and have a second copy: %d.", folder, restored))
+		s.Damage = append(s.Damage, fmt.Sprintf("%s lacks records that have a second copy: %d.", folder, restored))
 	}
 	if len(lost) > 0 {
 		s.Damage = append(s.Damage, "Lost: "+list(lost)+".")
@@ -114,15 +126,18 @@ func (s *Store) report(r *review, required bool) {
 	case r.doubtful:
 		s.risk(folder + " has lost writes that can't be identified, so changes and deletions may be undone.")
 	case len(r.unwitnessed) > 0:
-		s.Damage = append(s.Damage, folder+" has lost writes that can't be identified.")
-		s.Unnamed = append(s.Unnamed, "Before the import, "+folder+" had lost writes that can't be identified.")
+		s.note(folder + " has lost writes that can't be identified.")
 	}
+}
+
+func (s *Store) note(sentence string) {
+	s.Damage = append(s.Damage, sentence)
+	s.Unnamed = append(s.Unnamed, sentence)
 }
 
 func (s *Store) risk(sentence string) {
 	s.Risks = append(s.Risks, sentence)
-	s.Damage = append(s.Damage, sentence)
-	s.Unnamed = append(s.Unnamed, "At the import: "+sentence)
+	s.note(sentence)
 }
 
 // list describes the first of some subjects.

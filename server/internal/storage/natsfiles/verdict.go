@@ -14,8 +14,7 @@ type verdict struct {
 // A review compares the blocks of one stream with its witnesses.
 type review struct {
 	*scan
-	listing *listing
-	trusted bool // the inventory is intact
+	repaired map[string]bool // the subjects that earlier repairs reported as lost
 
 	unwitnessed  []hole
 	firstIndexed uint64 // the first message that the index lists as live, and that is missing without a tombstone; or end
@@ -23,26 +22,25 @@ type review struct {
 	doubtful     bool // a document's last intact version is before an unwitnessed hole
 }
 
-// newReview decides about each subject. With wary set, a witness is known to be damaged, so every unexplained skip counts as a hole.
-func newReview(s *scan, l *listing, trusted, wary bool) *review {
-	r := &review{scan: s, listing: l, trusted: trusted, verdicts: map[string]verdict{}}
-	r.firstIndexed = r.firstMissing(func(_ skip, seq uint64) bool { return seq <= s.index.last && !s.index.dead(seq) })
+// decideAll decides about each subject. With wary set, a witness is known to be damaged, so a skip can be a hole too.
+func (r *review) decideAll(wary bool) {
+	r.firstIndexed = r.firstMissing(func(_ skip, seq uint64) bool { return seq <= r.index.last && !r.index.dead(seq) })
 	r.findUnwitnessed(wary)
+	r.verdicts = map[string]verdict{}
 	decide := func(subject string) {
 		if _, done := r.verdicts[subject]; !done {
 			r.verdicts[subject] = r.decide(subject)
 		}
 	}
-	for subject := range s.subjects {
+	for subject := range r.subjects {
 		decide(subject)
 	}
-	for subject := range l.entries {
+	for subject := range r.listing.entries {
 		decide(subject)
 	}
-	for subject := range s.index.counts {
+	for subject := range r.index.counts {
 		decide(subject)
 	}
-	return r
 }
 
 // firstMissing returns the first sequence that has neither a message nor a tombstone, and is suspect. It returns end if there is none.
@@ -65,7 +63,9 @@ func (r *review) findUnwitnessed(wary bool) {
 	}
 	if wary {
 		for _, s := range r.skips {
-			holes = append(holes, hole{after: s.first - 1, before: s.last + 1})
+			if !s.clean || r.stream != Logs { // only a document can come back because NATS has dropped what replaced it
+				holes = append(holes, hole{after: s.first - 1, before: s.last + 1})
+			}
 		}
 		if r.used > r.last {
 			holes = append(holes, hole{after: r.last, before: r.used})
@@ -106,7 +106,7 @@ func (r *review) purged(subject string) uint64 {
 			upTo = max(upTo, seq)
 		}
 	}
-	// The old repair's tombstones are for other sequences than those that it found missing.
+	// An index also forgets what a repair has removed, and an intact inventory has every purge.
 	if e, ok := r.listing.entries[subject]; ok && (r.tombstones[e.seq] || !r.trusted && !e.lost && r.index.dead(e.seq)) {
 		upTo = max(upTo, e.seq)
 	}
@@ -116,7 +116,10 @@ func (r *review) purged(subject string) uint64 {
 func (r *review) decide(subject string) verdict {
 	purged := r.purged(subject)
 	live := slices.DeleteFunc(slices.Clone(r.subjects[subject]), func(seq uint64) bool { return seq <= purged || r.index.dead(seq) })
-	e := r.listing.entries[subject]
+	e, listed := r.listing.entries[subject]
+	if !listed && r.repaired[subject] && len(live) > 0 {
+		e = entry{seq: r.used + 1, lost: true}
+	}
 	if e.seq <= purged {
 		e = entry{}
 	}
@@ -168,7 +171,7 @@ func (r *review) decideLog(subject string, live []uint64, e entry) verdict {
 	}
 	if e.lost || countUpTo(live, e.seq) < e.count || r.lacksIndexed(subject, 0) {
 		first := r.firstMissing(func(s skip, seq uint64) bool {
-			if owner, known := r.listing.logs[seq]; known {
+			if owner, known := r.listing.subjects[seq]; known {
 				return owner == subject
 			}
 			return e.lost || !s.clean && !r.index.dead(seq) // the old repair closed its holes, and NATS then forgot them
