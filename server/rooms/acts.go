@@ -226,7 +226,7 @@ func (r *room) note(e roomlog.Entry) {
 	}
 	r.pools.count(0)
 	log := func(err error) {
-		if err != nil && !errors.Is(err, journal.ErrStoreFull) && !r.cut.Load() && r.ctx.Err() == nil { // those two are reported elsewhere
+		if err != nil && !errors.Is(err, journal.ErrStoreFull) && r.ctx.Err() == nil { // a full store is reported elsewhere
 			r.Log.Warn("rooms: failed to save a log entry", slog.String("room", r.id), slog.String("is", e.Is), slog.Any("error", err))
 		}
 	}

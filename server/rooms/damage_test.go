@@ -74,7 +74,7 @@ func TestARoomOpensForEveryoneUpToItsDamagedEntry(t *testing.T) {
 	} {
 		viewer := s.enterAs(hello)
 		bye := viewer.hear("bye")
-		if len(viewer.log) < intact || bytes.Contains(viewer.log[len(viewer.log)-1], []byte("Zeld")) || bye.Say != errCutShort.say {
+		if len(viewer.log) <= intact || len(viewer.room.Participants()) != 4 || !viewer.room.Ended() || bye.Say != errCutShort.say {
 			t.Errorf("%s gets %d of %d entries, and then %s", who, len(viewer.log), intact, bye.text)
 		}
 	}

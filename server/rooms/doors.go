@@ -138,7 +138,7 @@ func (h *Rooms) joined(ctx context.Context, from string, j wire.Joining) (pass w
 	if err := h.pools.check(r.id); err != nil {
 		return pass, err
 	}
-	if r.cut.Load() { // nobody can join, but this pass lets them watch
+	if r.cut { // nobody can join, but this pass lets them watch
 		return h.newPass(ctx, id, rec, uuid.NewString())
 	}
 	if j.Guest && j.Name == "" {

@@ -27,7 +27,7 @@ func (h *Rooms) forgetStudent(ctx context.Context, from string, f wire.ForgetReq
 
 func (r *room) forgetParticipant(ctx context.Context, p int) error {
 	entries, err := r.forgetEntries(p)
-	if err == nil && r.cut.Load() { // the log takes no more
+	if err == nil && r.cut { // the log takes no more
 		return r.erase(ctx, p)
 	}
 	if err == nil && len(entries) > 0 {
@@ -108,7 +108,7 @@ func (r *room) erase(ctx context.Context, p int) error {
 	var questions []roomlog.Question
 	err := r.await(ctx, func() bool { // a count in progress may include their vote
 		questions = slices.Clone(r.fold.Questions())
-		return r.fold.Ended() || r.cut.Load() || r.fold.Crowded() || !slices.ContainsFunc(questions, func(q roomlog.Question) bool { return q.Closed != 0 && q.Counts == nil })
+		return r.fold.Ended() || r.fold.Crowded() || !slices.ContainsFunc(questions, func(q roomlog.Question) bool { return q.Closed != 0 && q.Counts == nil })
 	})
 	for i, q := range questions {
 		if err == nil && q.Review && !q.Named && slices.Contains(q.Who, p) {

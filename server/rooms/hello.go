@@ -188,7 +188,7 @@ func (r *room) reach(ctx context.Context, hello wire.Hello) {
 		there := hello.Who == "" || r.participant(hello.Who) > 0
 		long := len(r.tape.entries) >= hello.N
 		r.mu.Unlock()
-		if r.cut.Load() || there && (long || try >= newsTries) || !r.pause(newsTime) {
+		if r.cut || there && (long || try >= newsTries) || !r.pause(newsTime) {
 			return
 		}
 	}
@@ -201,7 +201,7 @@ func (r *room) enter(s *socket, hello wire.Hello, code string) error {
 	w := wire.Welcome{M: "welcome", V: wire.Version, Room: r.id, Code: code, N: len(r.tape.entries), H: r.horizon(), Build: r.build, Keep: int(r.Keep.Seconds())}
 	who := r.participant(hello.Who)
 	switch {
-	case who == 0 && r.cut.Load(): // their join is lost, or came too late, so they watch
+	case who == 0 && r.cut: // their join is lost, or came too late, so they watch
 	case hello.Who != "" && who == 0: // the pass is right, so they will be
 		return errCutOff
 	case r.sentOut(who):
@@ -228,7 +228,7 @@ func (r *room) enter(s *socket, hello wire.Hello, code string) error {
 	}
 	s.push(&parcel{load: r.tape.rest(have)})
 	s.told = r.tape.told
-	if r.cut.Load() {
+	if r.cut {
 		s.say(wire.State{M: "state", Is: wire.NoRoom, Say: errCutShort.say})
 		return errCutShort
 	}

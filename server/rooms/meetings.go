@@ -111,7 +111,7 @@ func (h *Rooms) meetingRoom(ctx context.Context, id string) (*room, error) {
 // wholeRoom is like meetingRoom, but a log that has lost its end can't say who came.
 func (h *Rooms) wholeRoom(ctx context.Context, id string) (*room, error) {
 	r, err := h.meetingRoom(ctx, id)
-	if err == nil && r.cut.Load() {
+	if err == nil && r.cut {
 		return nil, classes.ErrRoomGone
 	}
 	return r, err

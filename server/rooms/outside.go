@@ -24,7 +24,7 @@ func (h *Rooms) own(ctx context.Context, from string, pass wire.Pass) (r *room, 
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	switch p = r.participant(pass.Who); {
-	case p == 0 && r.cut.Load():
+	case p == 0 && r.cut:
 		return nil, 0, errDamaged
 	case p == 0:
 		return nil, 0, errCutOff

@@ -54,7 +54,7 @@ type room struct {
 	// overtaken stops a round of log entries. Invariant: while it is set, the next round is one of log entries, and may begin at once.
 	overtaken atomic.Bool
 
-	cut atomic.Bool // the log ends at a lost entry, and takes no more
+	cut bool // the log ends at a lost entry, and takes no more; set before ready is closed
 
 	// As of when somebody last asked for the room.
 	damaged  atomic.Bool  // the store has lost votes or documents
@@ -118,19 +118,22 @@ func (r *room) broken(err error) {
 	}
 }
 
-// endAtDamage leaves the room open for reading, up to its first lost entry. Later entries refer to earlier ones by position, so they would
-// be attributed to the wrong people.
+// endAtDamage ends this copy of the log at its first lost entry. Later entries refer to earlier ones by position, so they would be
+// attributed to the wrong people.
 func (r *room) endAtDamage() {
+	if r.isReady() { // its people reconnect, and get what is left
+		r.gone(errCutOff)
+		return
+	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	r.cut.Store(true)
-	for s := range r.sockets {
-		s.bye(errCutShort.code, errCutShort.say, errCutShort.after)
+	r.cut = true
+	if len(r.tape.entries) > 0 && !r.fold.Ended() {
+		end := roomlog.Entry{Is: "end"}
+		r.apply(journal.Entry{Stamp: r.tape.stamp, Seq: r.tape.seq, Body: end.Append(nil)})
 	}
-	if !r.isReady() { // without recall: votes and attempts may be from people who join in the lost part
-		r.tape.tell(r.complete())
-		close(r.ready)
-	}
+	r.tape.tell(r.complete())
+	close(r.ready) // without recall: votes and attempts may be from people who join in the lost part
 }
 
 // gone ends the use of a room that is deleted or hidden.

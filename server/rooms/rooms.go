@@ -305,7 +305,7 @@ func (h *Rooms) room(ctx context.Context, id string) (*room, error) {
 	h.mu.Unlock()
 	select {
 	case <-r.ready:
-		if r.cut.Load() && r.length() == 0 {
+		if r.cut && r.length() == 0 {
 			return nil, errDamaged
 		}
 		return r, nil

@@ -141,7 +141,7 @@ func (r *room) sort() {
 	}
 }
 
-var errEnded = farewell{wire.Ended, "This room has ended.", -1}
+var errEnded = farewell{wire.Ended, wire.PlainEnd, -1}
 
 // complete is up to when the log is, as far as it is folded here.
 func (r *room) complete() int64 { return max(r.journal.Horizon(r.id), r.tape.stamp) }

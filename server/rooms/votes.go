@@ -151,7 +151,7 @@ func (r *room) reveal(q int, closed uint64) {
 			e := r.tally(q, all)
 			_, err = r.journal.Append(r.ctx, r.id, e.Append(nil))
 		}
-		if err == nil || r.cut.Load() || r.ctx.Err() != nil {
+		if err == nil || r.ctx.Err() != nil {
 			return
 		}
 		r.Log.Warn("rooms: failed to count votes", slog.String("room", r.id), slog.Any("error", err))

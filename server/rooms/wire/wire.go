@@ -36,6 +36,9 @@ const (
 	TooMuch   = 4029
 )
 
+// PlainEnd is what a bye with the code Ended says if it has no other reason.
+const PlainEnd = "This room has ended."
+
 // An Opening is the body of POST /rooms.
 type Opening struct {
 	Name     string   `json:"name"`

@@ -30,6 +30,9 @@ var sharedFiles = map[string][]shared{
 		{name: "legendName", folder: "server/lesson/lessontest", goName: "legendName"},
 		{name: "namedLineKinds", folder: "server/lesson/lessontest", goName: "namedLineKinds"},
 	},
+	"room-end.ts": {
+		{name: "plainEnd", folder: "server/rooms/wire", goName: "PlainEnd"},
+	},
 	"query-patterns.ts": {
 		{name: "momentText", folder: routesFolder, goName: "momentText"},
 		{name: "numberText", folder: routesFolder, goName: "numberText"},

@@ -47,7 +47,7 @@ export class EndedRoom implements Face {
     // Without a log there is no run to show.
     lab.hidden = length === 0;
     const key = `${length > 0} ${room.acted.length > 0} ${line.say ?? ""}`;
-    if (key !== this.#renderedKey) fill(this.#head, h("h2", {}, Words.ended), length ? this.#lesson : null, h("p", {}, length ? [Words.endedText, room.acted.length ? Words.marked : ""].join(" ").trim() : (line.say ?? "")), length ? null : next());
+    if (key !== this.#renderedKey) fill(this.#head, h("h2", {}, Words.ended), length ? this.#lesson : null, h("p", {}, length ? [line.say, Words.endedText, room.acted.length ? Words.marked : ""].join(" ").trim() : (line.say ?? "")), length ? null : next());
     this.#renderedKey = key;
     if (!length) return;
     if (!this.#logStored && room.view) {

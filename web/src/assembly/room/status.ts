@@ -87,7 +87,7 @@ export class Outside {
       case "crowded": return say ? [h("p", {}, say), this.room.classId ? null : button(Words.openNext, () => this.room.copy())] : undefined;
       case "down": return say ? [h("p", {}, say)] : undefined;
       // The next room of the same class is one code away.
-      case "ended": return [...(this.room.length ? told(Words.endedHeading, `${Words.endedText} ${Say.keptFor(spanOf(this.room.keeps))}`, button(Words.saveSession, this.save)) : told(Words.endedHeading, say ?? "")), next()];
+      case "ended": return [...(this.room.length ? told(Words.endedHeading, `${say ?? Words.endedText} ${Say.keptFor(spanOf(this.room.keeps))}`, button(Words.saveSession, this.save)) : told(Words.endedHeading, say ?? "")), next()];
       case "older": return told(Words.olderHeading, Words.olderText, ...(this.room.people[this.room.me - 1]?.may.teach ? [button(Words.openCopy, () => this.room.copy(), true)] : []), button(Words.saveSession, this.save));
       case "out": return [...told(Words.outHeading, say ?? Words.outText), next()];
       case "elsewhere": return told(Words.elsewhereHeading, Words.elsewhereText, button(Words.useHere, () => this.room.resume(), true));

@@ -1,5 +1,6 @@
 // The connection to the server of a room. It comes back by itself, and says honestly how it is.
 
+import { plainEnd } from "../../base/bridge/room-end";
 import { elapsed } from "./elapsed";
 import type { Bye, FromClient, FromServer } from "./frames";
 import type { Line, LineKind, Pass, Screen } from "./model";
@@ -111,7 +112,7 @@ export class Connection {
     if (bye && ((bye.after ?? 0) < 0 || closing[bye.code])) {
       this.#over = closing[bye.code] !== "out";
       if (!this.#over) this.#timer = setTimeout(() => this.open(), readmitEach);
-      this.room.turn({ is: closing[bye.code] ?? "closed", ...(bye.say ? { say: bye.say } : {}), ...(bye.code === badPass ? { badPass: true } : {}) });
+      this.room.turn({ is: closing[bye.code] ?? "closed", ...(bye.say && bye.say !== plainEnd ? { say: bye.say } : {}), ...(bye.code === badPass ? { badPass: true } : {}) });
       return;
     }
     const most = Math.min(waitMax, waitMin * 2 ** ++this.#tries), wait = Math.max(bye?.after ?? 0, waitMin) + Math.random() * (most - waitMin);

@@ -33,7 +33,7 @@ export class Feed extends LogFollower {
   }
 
   turn(line: Line | undefined): void {
-    this.#lineTrouble = !line || line.is === "ended" ? undefined : line.is === "lost" ? Words.reconnecting : (line.say ?? Words.reconnecting);
+    this.#lineTrouble = !line || line.is === "ended" ? line?.say : line.is === "lost" ? Words.reconnecting : (line.say ?? Words.reconnecting);
     this.changed();
   }
 

@@ -21,7 +21,7 @@ export const waysOut = (page: RolesPage): HTMLElement[] =>
 /** Returns the screen for a page that is no longer in its room, or undefined if it is. */
 export function outsideScreen(page: RolesPage, { is, say }: Line, resume: () => void): HTMLElement | undefined {
   switch (is) {
-    case "ended": return messageScreen(page, Words.ended, Words.endedText, ...waysOut(page));
+    case "ended": return messageScreen(page, Words.ended, say ?? Words.endedText, ...waysOut(page));
     case "out": return messageScreen(page, Faces.outHeading, say, ...waysOut(page));
     case "older": return messageScreen(page, Faces.olderHeading, Words.olderText, ...waysOut(page));
     case "elsewhere": return messageScreen(page, Faces.elsewhereHeading, Faces.elsewhereText, action(Faces.useHere, resume, true));
