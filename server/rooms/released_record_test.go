@@ -8,6 +8,7 @@ import (
 	"encoding/json"
 	"errors"
 	"flag"
+	"log/slog"
 	"net/http"
 	"os"
 	"os/exec"
@@ -19,6 +20,7 @@ import (
 	"quorumlab/protocols/play/roomlog"
 	"quorumlab/server/internal/coursework/assignments"
 	"quorumlab/server/internal/coursework/classload"
+	"quorumlab/server/rooms/journal"
 	"quorumlab/server/rooms/wire"
 )
 
@@ -80,12 +82,20 @@ func serveRelease(t *testing.T, binary, data string) (url string, stop func()) {
 	}
 }
 
-// zipWithoutModules packs a data directory. The stream of WebAssembly modules, which has over 20 MB, stays but is empty.
+// zipWithoutModules packs a data directory without its WebAssembly modules, which have over 20 MB, and without its backups.
 func zipWithoutModules(t *testing.T, data string) []byte {
-	modules := filepath.Join(data, "jetstream/$G/streams/OBJ_ql-builds/msgs")
+	j, err := journal.Open(t.Context(), journal.Config{Dir: data, Log: slog.New(slog.NewTextHandler(t.Output(), nil))})
+	if err != nil {
+		t.Fatal(err)
+	}
+	builds, err := j.Builds(t.Context())
+	for build := range builds {
+		err = errors.Join(err, j.DropBuild(t.Context(), build))
+	}
+	j.Close()
 	var packed bytes.Buffer
 	w := zip.NewWriter(&packed)
-	if err := errors.Join(os.RemoveAll(modules), os.Mkdir(modules, 0o700), w.AddFS(os.DirFS(data)), w.Close()); err != nil {
+	if err := errors.Join(err, os.RemoveAll(filepath.Join(data, "backups")), w.AddFS(os.DirFS(data)), w.Close()); err != nil {
 		t.Fatal(err)
 	}
 	return packed.Bytes()

@@ -121,7 +121,7 @@ func (m *Main) administer(ctx context.Context, o adminOptions) error {
 	if err != nil {
 		return errors.Join(err, noServer)
 	}
-	return printFileFaults(m.Stdout, report.Damage)
+	return printFileFaults(m.Stdout, report)
 }
 
 func (m *Main) askServer(ctx context.Context, access admin.Access, o adminOptions) error {

@@ -64,6 +64,9 @@ func (m *Main) importData(ctx context.Context, o adminOptions) error {
 	if err != nil {
 		return err
 	}
+	if err := checkOwner(dir); err != nil {
+		return err
+	}
 	damage, err := importer.FromDirectory(ctx, j, dir)
 	if err != nil {
 		return err
@@ -78,6 +81,9 @@ func (m *Main) openTarget(ctx context.Context, o adminOptions) (_ *journal.Journ
 	config := journal.Config{URL: o.database, Log: log, AcceptLoss: o.request.AcceptLoss}
 	if o.database == "" {
 		if config.Dir, err = prepareData(o.data); err != nil {
+			return nil, err
+		}
+		if err := checkOwner(config.Dir); err != nil {
 			return nil, err
 		}
 		found, err := importer.HasStore(ctx, config.Dir)

@@ -14,6 +14,7 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/server/internal/storage/admin"
+	"quorumlab/server/rooms/journal"
 )
 
 func storageSize(bytes int64) string {
@@ -118,12 +119,15 @@ func printVerdict(w io.Writer, v admin.Verdict) error {
 }
 
 // printFileFaults reports on a store that is not running, and returns an error if it is damaged.
-func printFileFaults(w io.Writer, faults []string) error {
-	for _, fault := range faults {
-		fmt.Fprintln(w, fault)
+func printFileFaults(w io.Writer, r journal.Report) error {
+	for _, fault := range slices.Concat(r.Damage, r.Lost) {
+		fmt.Fprintln(w, engine.Plain(fault))
 	}
-	if len(faults) > 0 {
-		return errors.New("the store is damaged; start the server to repair it, and then verify it again to see whose work is affected")
+	switch {
+	case len(r.Damage) > 0:
+		return errors.New("the store is damaged; start the server, and run `quorumlab admin repair` to see whose work is affected")
+	case len(r.Lost) > 0:
+		return errors.New("the data above is lost; start the server, and verify it again to see whose work is affected")
 	}
 	fmt.Fprintln(w, "No damage found in the files. To check that each receipt has its submission, start the server and verify it again.")
 	return nil

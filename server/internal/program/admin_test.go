@@ -1,6 +1,7 @@
 package program
 
 import (
+	"archive/zip"
 	"bytes"
 	"encoding/json"
 	"io"
@@ -16,6 +17,8 @@ import (
 	"quorumlab/protocols/enginetest/prereq"
 	"quorumlab/server/internal/coursework/assignments"
 	"quorumlab/server/internal/storage/admin"
+	"quorumlab/server/internal/storage/pgtest"
+	"quorumlab/server/rooms/journal"
 )
 
 // An administered is a server with one assignment, which Ana has handed in.
@@ -46,8 +49,8 @@ func (a *administered) must(err error) {
 	}
 }
 
-func (a *administered) start() {
-	site, stop, err := startServing(append(serveArgs(a.data), "--keep-work", "30d"))
+func (a *administered) start(flags ...string) {
+	site, stop, err := startServing(append(append(serveArgs(a.data), "--keep-work", "30d"), flags...))
 	a.must(err)
 	a.site, a.stop = site, sync.OnceFunc(func() { a.must(stop()) })
 	a.Cleanup(a.stop)
@@ -128,13 +131,14 @@ func TestAnAdministratorLearnsWhatIsDamagedAndWhatToRun(t *testing.T) {
 	a := newAdministered(t)
 	a.admin(0, "No damage found", "verify")
 	a.stop()
-	stream := filepath.Join(a.data, "jetstream/$G/streams/KV_ql-coursework")
-	block, err := os.ReadFile(stream + "/msgs/1.blk")
+	database := filepath.Join(a.data, journal.DatabaseFile)
+	pages, err := os.ReadFile(database)
 	a.must(err)
-	a.must(os.WriteFile(stream+"/msgs/1.blk", bytes.Replace(block, []byte("her homework"), []byte("her hOmework"), 1), 0o600))
-	a.admin(1, "damaged bytes", "verify")
+	pages = bytes.ReplaceAll(pages, []byte("her homework"), []byte("her hOmework"))
+	a.must(os.WriteFile(database, pages, 0o600))
+	a.admin(1, "the store is damaged", "verify")
 
-	a.must(os.RemoveAll(stream))
+	a.must(os.Remove(database))
 	a.start()
 	a.admin(1, "--accept-loss", "repair")
 	status, reason := a.body(http.Get(a.site + "/readyz"))
@@ -142,7 +146,10 @@ func TestAnAdministratorLearnsWhatIsDamagedAndWhatToRun(t *testing.T) {
 		t.Errorf("/readyz: %d %s", status, reason)
 	}
 	a.admin(1, "no backup was saved", "backup", filepath.Join(t.TempDir(), "backup.tar.gz"))
-	a.admin(1, "attempt 1 by Ana is lost", "repair", "--accept-loss")
+	a.stop()
+	a.must(os.WriteFile(database, pages, 0o600))
+	a.start()
+	a.admin(1, "attempt 1 by Ana is lost", "repair")
 
 	access, err := admin.ReadAccess(a.data)
 	a.must(err)
@@ -158,5 +165,41 @@ func TestAnAdministratorLearnsWhatIsDamagedAndWhatToRun(t *testing.T) {
 	_, _, stderr := run(t, "grade", archive, "--out", grades)
 	if table, _ := os.ReadFile(filepath.Join(grades, "grades.csv")); !bytes.Contains(table, []byte("damaged on the server")) {
 		t.Errorf("grading gives %q and %s", table, stderr)
+	}
+	a.stop()
+	a.admin(1, "the data above is lost", "verify")
+}
+
+func TestASiteMovesToPostgreSQLAndNeverStartsThereEmpty(t *testing.T) {
+	a := newAdministered(t)
+	database := pgtest.URL(t)
+	a.admin(1, "stop it", "import", "--database", database)
+	a.stop()
+	code, _, stderr := run(t, append(serveArgs(a.data), "--database", database)...)
+	if code != 1 || !strings.Contains(stderr, "quorumlab admin import --database URL --data "+a.data) {
+		t.Fatalf("before the import, serve gives %d and %q", code, stderr)
+	}
+	a.admin(0, "Imported "+a.data, "import", "--database", database)
+	a.start("--database", database)
+	if roster := a.ask("roster", a.teacher, http.StatusOK); !strings.Contains(roster, "Ana") {
+		t.Errorf("the roster is %s", roster)
+	}
+	a.admin(0, "No damage found", "verify")
+}
+
+func TestAnAdministratorVerifiesAnEarlierReleasesFiles(t *testing.T) {
+	t.Parallel()
+	a := &administered{T: t, data: t.TempDir()}
+	released, err := zip.OpenReader("../../rooms/testdata/released-f248c87/data.zip")
+	a.must(err)
+	defer released.Close()
+	a.must(os.CopyFS(a.data, released))
+	a.admin(0, "No damage found in these files of an earlier release", "verify")
+	a.admin(1, "already has classes or rooms", "import", "--nats", "nats://127.0.0.1:0")
+	a.must(os.Truncate(filepath.Join(a.data, "jetstream/$G/streams/QL/msgs/1.blk"), 1000))
+	a.admin(1, "Lost: the log of room", "verify")
+	if os.Geteuid() == 0 {
+		a.must(os.Chown(a.data, 12345, 12345))
+		a.admin(1, "run this as the server's user", "import", "--nats", "nats://127.0.0.1:0")
 	}
 }
