@@ -31,6 +31,8 @@ func (h *Rooms) classHandlers(m assignments.Materials) map[string]http.HandlerFu
 		"unmerge":      inClass(h, m, classes.Store.Unmerge),
 		"rename":       inClass(h, m, classes.Store.Rename),
 		"remove":       inClass(h, m, classes.Store.Remove),
+		"idle-joins":   inClass(h, m, classes.Store.IdleJoins),
+		"undo-joins":   inClass(h, m, classes.Store.UndoJoins),
 		"results":      inClass(h, m, classes.Store.Results),
 		"save-column":  inClass(h, m, growing(h, classes.Store.SaveColumn)),
 		"save-meeting": inClass(h, m, growing(h, classes.Store.SaveMeeting)),
@@ -87,7 +89,7 @@ func (h *Rooms) joinClass(ctx context.Context, from string, r classes.Request) (
 			err = h.pools.check(classes.Owner(r.ID))
 		}
 		if err == nil {
-			status, err = h.classStore().Join(ctx, r)
+			status, err = h.joinerStore(from, r.ID).Join(ctx, r)
 		}
 		return err
 	})

@@ -21,6 +21,7 @@ type limits struct {
 
 	creations, enrollments  *meter // of classes, and into them
 	meetings                *meter // by class
+	classJoins              *meter // by class and address
 	handIns, drafts, others *meter // by an assignment's key, so that one student can't use up a class's share
 }
 
@@ -35,6 +36,7 @@ func newLimits() limits {
 		creations:   newMeter(rate.Every(2*time.Minute), 60),
 		meetings:    newMeter(rate.Every(2*time.Minute), 60),
 		enrollments: newMeter(10, 1000),
+		classJoins:  newClassJoins(),
 		handIns:     newMeter(rate.Every(2*time.Second), 20),
 		drafts:      newMeter(rate.Every(2*time.Second), 10),
 		others:      newMeter(50, 1200),

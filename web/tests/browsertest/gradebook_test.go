@@ -151,3 +151,38 @@ func TestAGradebookSavesAMeetingAndReleasesGradesFromItsPrivateLink(t *testing.T
 	p.must("the browser keeps no key", `!JSON.stringify([localStorage, sessionStorage]).includes(`+text(c.Key)+`)`)
 	c.post("overview", c.Key, nil, nil) // the class itself remains
 }
+
+func TestATeacherUndoesAFloodOfJoins(t *testing.T) {
+	t.Parallel()
+	prereq.Require(t, prereq.NodeModules)
+	c := &gradedClass{pagelessClass: pagelessClass{T: t}}
+	c.post("create", "", map[string]any{"name": "Systems", "termEnds": time.Now().AddDate(0, 3, 0).UnixMilli()}, c)
+	c.join("Ana")
+	p := open(t, "/classes/"+c.ID+"#teacher="+c.Key, desktop)
+	p.studentSees("Ana")
+	for range 12 {
+		c.join("Mallory")
+	}
+	sight := phone
+	sight.allow = "403" // he is removed, and later waits
+	ben := open(t, "/classes/"+c.ID+"/home#student="+c.join("Ben"), sight)
+	ben.studentSees("Ben · device number")
+
+	const names = `[...document.querySelectorAll('.ql-grid tbody th')].map(th => th.textContent).join()`
+	p.run(`document.dispatchEvent(new Event('visibilitychange'))`)
+	p.studentSees("13 people have joined or asked to join")
+	passesAxe(t, p)
+	p.studentPresses("Remove 13 and close joining")
+	p.until("only Ana is left", names+` === 'Ana' && document.querySelector('.ql-flood').hidden`)
+	p.studentSees("New students now need your approval")
+
+	ben.do(chromedp.Reload())
+	ben.studentPresses("Join again")
+	ben.studentTypes("#class-name", "Ben")
+	ben.studentSees("Waiting for your teacher")
+
+	p.click(`document.querySelector('.ql-grid tbody th')`)
+	p.studentPresses("Undo joins from here on…")
+	p.studentPresses("Remove 2 and close joining")
+	p.until("nobody is left", names+` === '' && !document.querySelector('dialog[open]')`)
+}

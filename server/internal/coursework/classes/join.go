@@ -45,7 +45,8 @@ func (c *class) join(ctx context.Context, name, key string) error {
 	if c.isOpen() {
 		joining.State = Admitted
 	}
-	if err := cmp.Or(c.store.Space.SpaceForNew(), c.hasPlaceFor(ctx, joining.State)); err != nil {
+	joining.State, err = c.placeFor(ctx, joining.State)
+	if err := cmp.Or(c.store.Space.SpaceForNew(), err); err != nil {
 		return err
 	}
 	return c.keepRow(ctx, id, joining)

@@ -17,6 +17,7 @@ type Request struct {
 	Student string `json:"student,omitempty"`
 	Into    string `json:"into,omitempty"`
 	Lost    bool   `json:"lost,omitempty"`
+	Since   int64  `json:"since,omitempty"`
 
 	Meeting  string `json:"meeting,omitempty"`
 	Index    int    `json:"index,omitempty"`

@@ -31,6 +31,8 @@ type Store struct {
 	// Skeleton returns the form of a name that names which look alike share.
 	Skeleton func(name string) string
 	Now      func() time.Time
+
+	MayUseReserve bool // the request comes from an address that has seldom joined this class; see [ReservedMax]
 }
 
 // Owner returns the name under which the journal has a class's documents and code.

@@ -18,6 +18,8 @@ export interface Responses {
   "unmerge": Roster;
   "rename": Roster;
   "remove": Roster;
+  "idle-joins": Idle;
+  "undo-joins": Roster;
   "results": Results;
   "save-column": Record<never, never>;
   "save-meeting": Record<never, never>;
@@ -105,6 +107,11 @@ export interface HomeworkStatus extends Homework {
   readonly revision: string;
 }
 
+/** Idle are the students and requests that undo-joins would remove, in the order in which they joined. */
+export interface Idle {
+  readonly rows: readonly Row[];
+}
+
 /** A JoinRequest is a row that the teacher has to decide about. */
 export interface JoinRequest extends Row {
   /** four digits that the student's screen shows too */
@@ -172,6 +179,7 @@ export interface Request {
   readonly student?: string;
   readonly into?: string;
   readonly lost?: boolean;
+  readonly since?: number;
   readonly meeting?: string;
   readonly index?: number;
   readonly column?: Column;

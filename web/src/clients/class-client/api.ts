@@ -4,7 +4,7 @@ import type { Request, Responses } from "../../base/bridge/classes";
 import type { Pass } from "../room-client/model";
 import { ask } from "../room-client/passes";
 import type {
-  About, ClassKey, Home, Homework, MeetingResults, Overview, Review, Roster, SavedColumn, Score, Status,
+  About, ClassKey, Home, Homework, MeetingResults, Overview, Review, Roster, Row, SavedColumn, Score, Status,
 } from "./model";
 
 const post = <Verb extends keyof Responses>(verb: Verb, body: Request): Promise<Responses[Verb]> => ask(`/rooms/classes/${verb}`, body);
@@ -52,6 +52,10 @@ export const unmerge = (teacher: ClassKey, student: string): Promise<Roster> => 
 export const rename = (teacher: ClassKey, student: string, name: string): Promise<Roster> => send("rename", teacher, { student, name });
 /** Deletes a student for good, with their merged rows, work, grades and answers. */
 export const remove = (teacher: ClassKey, student: string): Promise<Roster> => send("remove", teacher, { student });
+/** Lists those whom undoJoins would remove now. */
+export const idleJoins = async (teacher: ClassKey, since: number): Promise<readonly Row[]> => (await send("idle-joins", teacher, { since })).rows;
+/** Closes joining, and removes everyone who has joined or asked to since then, and has no work and no attendance. */
+export const undoJoins = (teacher: ClassKey, since: number): Promise<Roster> => send("undo-joins", teacher, { since });
 
 /** With participants, even a saved meeting lists them, which makes the server read its room. */
 export const results = (teacher: ClassKey, meeting: string, participants = false): Promise<MeetingResults> =>

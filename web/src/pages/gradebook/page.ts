@@ -17,6 +17,7 @@ import { meetingDay, meetingTitle } from "./meeting-columns";
 import { ClassSource } from "./source";
 import { Term } from "./term";
 import { TitleRow } from "./title-row";
+import { FloodNotice } from "./undo-joins";
 
 const pollMs = 5000;
 /** Updates are batched for this long, in ms. */
@@ -38,6 +39,7 @@ class Gradebook {
   readonly #groups: ColumnGroups;
   readonly #title: TitleRow;
   readonly #requests: JoinRequests;
+  readonly #flood: FloodNotice;
   readonly #hiddenRequests = h("p", { class: "ql-hidden-requests" });
   readonly #problems = h("p", { class: "ql-results-warning", role: "status" });
   readonly #meetingName = h("h2", { tabindex: -1 });
@@ -55,6 +57,7 @@ class Gradebook {
     this.#groups = new ColumnGroups(this.#results.grid.element);
     this.#title = new TitleRow(this.#term, teacher);
     this.#requests = new JoinRequests(teacher, () => void this.#term.refresh());
+    this.#flood = new FloodNotice(this.#term, () => this.#results.grid.focus());
     this.#results.grid.element.before(this.#problems, this.#meetingBar);
     body.append(h("div", { class: "ql-gradebook-side" },
       h("div", { class: "ql-gradebook-requests" }, this.#requests.element),
@@ -62,7 +65,7 @@ class Gradebook {
       this.#results.panel,
       h("section", { class: "ql-gradebook-link" },
         h("h2", {}, icon("lock"), Words.privateLink), h("p", {}, Words.privateLinkAbout), privateLinkButtons(teacher), this.#dates)));
-    fill(root, this.#title.element, body);
+    fill(root, this.#title.element, this.#flood.element, body);
   }
 
   start(): void {
@@ -127,6 +130,7 @@ class Gradebook {
     this.#results.update();
     this.#title.update();
     this.#requests.update(overview);
+    void this.#flood.update();
     this.#meetingBar.hidden = !viewed;
     setText(this.#meetingName, viewed ? Say.about(meetingDay(viewed.meeting), meetingTitle(viewed.meeting)) : "");
     setText(this.#hiddenRequests, overview.requests.length ? Say.hiddenRequests(overview.requests.length) : "");

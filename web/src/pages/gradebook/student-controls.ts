@@ -1,4 +1,4 @@
-// The panel that a name opens: rename, merge, undo a merge, and delete.
+// The panel that a name opens: rename, merge, undo a merge, delete, and undo joins.
 
 import { help, report } from "../assignments/teacher/settings";
 import * as api from "../../clients/class-client/api";
@@ -9,6 +9,7 @@ import * as Say from "../../base/words/gradebook";
 import { Words } from "../../base/words/gradebook";
 import { fieldForm } from "./field-form";
 import type { Term } from "./term";
+import { undoJoinsButton } from "./undo-joins";
 
 /** Names need not be unique, so each has the time when it joined. */
 const described = ({ name, joined }: Row): string => Say.joined(name, joined);
@@ -35,12 +36,14 @@ function mergedRow(term: Term, row: Row): HTMLElement {
     status);
 }
 
-export function studentControls(term: Term, { student, name, merged = [] }: Student): HTMLElement {
+export function studentControls(term: Term, row: Student): HTMLElement {
+  const { student, name, merged = [] } = row;
   const rename = (to: string): Promise<void> => api.rename(term.teacher, student, to).then(() => term.refresh());
   const remove = (): Promise<void> => api.remove(term.teacher, student).then(() => term.refresh());
   return h("div", { class: "ql-assign-settings" },
     fieldForm(Words.name, h("input", { value: name, dir: "auto", autocomplete: "off" }), Words.rename, rename),
     mergeForm(term, student),
-    merged.length > 0 && part(Words.mergedRows, "", ...merged.map((row) => mergedRow(term, row))),
-    confirmed(Words.deleteStudent, Say.deleteStudentQuestion(name), remove));
+    merged.length > 0 && part(Words.mergedRows, "", ...merged.map((other) => mergedRow(term, other))),
+    confirmed(Words.deleteStudent, Say.deleteStudentQuestion(name), remove),
+    undoJoinsButton(term, row));
 }
