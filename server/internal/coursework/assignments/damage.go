@@ -56,19 +56,26 @@ func (s Store) listing(ctx context.Context, id, pattern string) (listing, error)
 func studentOf(name string) string { return strings.Split(name, ".")[1] }
 
 // lostRecords returns the set of the students who have documents, but no record, or only one that has replaced a lost one.
-func (l listing) lostRecords(records ...record) map[string]bool {
+func (l listing) lostRecords() map[string]bool {
 	students := map[string]bool{}
-	for _, rec := range records {
-		if rec.Lost {
-			students[rec.student] = true
-		}
-	}
 	for name := range l {
-		if student := studentOf(name); !l[recordName(student)] {
+		if student := studentOf(name); !l[recordName(student)] || name == lossName(student) {
 			students[student] = true
 		}
 	}
 	return students
+}
+
+// lossName is an empty document that says that a student's record was lost. It lasts from the draft that replaces that record until
+// the next hand-in.
+func lossName(student string) string { return "student." + student + ".lost" }
+
+// noteLoss stores or deletes that document, for a student whose record was lost.
+func (s Store) noteLoss(ctx context.Context, a assignment, rec record) error {
+	if rec.Lost {
+		return s.Journal.Put(ctx, a.id, lossName(rec.student), nil)
+	}
+	return s.Journal.Forget(ctx, a.id, lossName(rec.student))
 }
 
 // whyMissing tells a deleted or unknown assignment from one whose own document the store has lost.
@@ -80,20 +87,16 @@ func (s Store) whyMissing(ctx context.Context, id string) error {
 	return cmp.Or(err, error(ErrGone))
 }
 
-// losses has a sentence for each lost record and submission. It reads no text, and the class's roster only if there is a loss.
+// losses has a sentence for each lost record and submission. Without a loss, it reads only the journal's indexes.
 func (s Store) losses(ctx context.Context, a assignment) (losses []string, _ error) {
-	records, errRecords := s.readRecords(ctx, a)
-	listed, errListed := s.listing(ctx, a.id, "student.>")
-	if err := errors.Join(errRecords, errListed); err != nil {
+	marked, errMarked := s.Journal.Lost(ctx, a.id, "student.>")
+	noted, errNoted := s.Journal.Names(ctx, a.id, lossName("*"))
+	if err := errors.Join(errMarked, errNoted); err != nil || len(marked)+len(noted) == 0 {
 		return nil, err
 	}
-	lost := listed.lostRecords(records...)
-	isMissing := func(v *version) bool { return v != nil && !listed[textName(v.Row, v.Text)] }
-	records = slices.DeleteFunc(records, func(rec record) bool { return !isMissing(rec.OnTime) && !isMissing(rec.Late) })
-	if len(lost) == 0 && len(records) == 0 {
-		return nil, nil
-	}
-	all, err := s.roster(ctx, a)
+	all, errRoster := s.roster(ctx, a)
+	listed, errListed := s.listing(ctx, a.id, "student.>")
+	lost := listed.lostRecords()
 	for _, student := range all.Students {
 		for _, r := range []*Receipt{student.OnTime, student.Late} {
 			if r != nil && r.Damaged {
@@ -105,5 +108,5 @@ func (s Store) losses(ctx context.Context, a assignment) (losses []string, _ err
 			losses = append(losses, fmt.Sprintf("The receipts of %s are lost.", student.Name))
 		}
 	}
-	return append(losses, slices.Repeat([]string{"A student's name and receipts are lost."}, len(lost))...), err
+	return append(losses, slices.Repeat([]string{"A student's name and receipts are lost."}, len(lost))...), errors.Join(errRoster, errListed)
 }

@@ -6,6 +6,7 @@
 //	assignment               what is assigned, the deadline, the grading secret and the ID of its class
 //	student.S.record         the receipts of S, a row of the class's roster
 //	student.S.text.T         one version of the work, named by a receipt
+//	student.S.lost           says that the store lost the record, until the student hands in again
 //
 // A text commits with the record that names it, so every receipt has its text, whenever a server stops and however many servers there
 // are. If the disk loses a text, its receipt is marked as damaged until the student hands the same text in again.

@@ -65,7 +65,7 @@ func (w saving) store(ctx context.Context, a assignment, rec *record) error {
 	if err := w.checkBase(ctx, a, all); err != nil {
 		return err
 	}
-	before := rec.named()
+	before, wasLost := rec.named(), rec.Lost
 	w.version.Row = rec.student
 	w.place(a, rec, w.version)
 	if slices.Equal(before, rec.named()) {
@@ -76,6 +76,11 @@ func (w saving) store(ctx context.Context, a assignment, rec *record) error {
 	}
 	if slices.Contains(rec.named(), w.version.Text) {
 		if err := w.Journal.Put(ctx, a.id, textName(rec.student, w.version.Text), []byte(w.request.Text)); err != nil {
+			return err
+		}
+	}
+	if wasLost {
+		if err := w.noteLoss(ctx, a, *rec); err != nil {
 			return err
 		}
 	}

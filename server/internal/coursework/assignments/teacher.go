@@ -31,7 +31,7 @@ func (s Store) roster(ctx context.Context, a assignment) (Roster, error) {
 	records, errRecords := s.readRecords(ctx, a)
 	listed, errListed := s.listing(ctx, a.id, "student.>")
 	nameless, errLost := a.course.LostRows(ctx)
-	lost := listed.lostRecords(records...)
+	lost := listed.lostRecords()
 	for _, row := range nameless {
 		if listed[recordName(row)] {
 			lost[row] = true

@@ -94,6 +94,14 @@ func (c *conversion) tidyAssignment(ctx context.Context, id string) error {
 			texts[student] = append(texts[student], name)
 		}
 	}
+	for student := range texts {
+		if _, recorded := slices.BinarySearch(names, student+".record"); recorded {
+			continue
+		}
+		if err := c.put(journal.Record{Bucket: journal.CourseworkBucket, Owner: id, Name: student + ".record", State: journal.Lost}); err != nil {
+			return err
+		}
+	}
 	for _, name := range names {
 		if student, isRecord := strings.CutSuffix(name, ".record"); isRecord {
 			if err := c.tidyStudent(ctx, id, student, texts[student]); err != nil {
