@@ -106,7 +106,7 @@ func explainStorage(err error) error {
 
 func (h *Rooms) assignmentStore(m assignments.Materials) assignments.Store {
 	return assignments.Store{
-		Journal: h.journal.Coursework(), Space: h.journal, Courses: h.course,
+		Journal: h.journal.Coursework(), Space: h.journal, Courses: h.course, ClassCache: &h.classCache,
 		Retention: h.KeepWork, Materials: m, Now: h.now,
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/server/internal/coursework/assignments"
 	"quorumlab/server/internal/coursework/classes"
 	"quorumlab/server/rooms/journal"
 )
@@ -121,4 +122,28 @@ func TestTheSweepFinishesAnInterruptedRemoval(t *testing.T) {
 			t.Errorf("%s leaves:\n%s", list, left)
 		}
 	}
+}
+
+func TestTheSweepRestoresWhatOtherDocumentsImply(t *testing.T) {
+	t.Parallel()
+	s := open(t, nil)
+	teacher := s.assigned("")
+	ana := s.handedIn(teacher.ID, "Ana")
+	c := s.classOf(teacher).losing("homework."+teacher.ID, "key."+sha(ana.Key))
+	c.sweepAt(time.Now(), 0)
+	lost, err := c.h.journal.HasLosses(t.Context())
+	home := asMember[classes.Home](c, ana.Key, "home", classes.Request{})
+	wantJSON(t, "losses, and Ana's homework", []any{lost, err, home.Student, len(home.Homework)}, jsonOf([]any{false, nil, ana.Student, 1}))
+}
+
+func TestATeacherIsToldOfHomeworkWhoseSettingsAreLost(t *testing.T) {
+	t.Parallel()
+	c := open(t, nil).newClass()
+	id := c.assign()
+	c.work("hand-in", id, c.join("Ana"), "her work")
+	c.reports()
+	if err := c.h.journal.Coursework().Forget(t.Context(), id, assignments.RecordName); err != nil {
+		t.Fatal(err)
+	}
+	c.reports("An assignment's settings are lost")
 }

@@ -112,8 +112,9 @@ type Rooms struct {
 	sweeping sync.Mutex // guards uptime
 	uptime   retention.Meter
 
-	arrivals  assignments.Arrivals
-	summaries classes.Summaries
+	arrivals   assignments.Arrivals
+	classCache assignments.ClassCache
+	summaries  classes.Summaries
 
 	mu      sync.Mutex
 	journal *journal.Journal // nil until it is open

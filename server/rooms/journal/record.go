@@ -5,7 +5,7 @@ import (
 	"encoding/binary"
 	"fmt"
 	"hash/crc32"
-	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 )
@@ -110,13 +110,19 @@ func (r *row) lost() Record {
 	return Record{Bucket: r.Bucket, Owner: r.Owner, Name: r.words.String(), State: Lost}
 }
 
-var (
-	documentName = regexp.MustCompile(`^[A-Za-z0-9_-]{1,64}(\.[A-Za-z0-9_-]{1,64}){0,3}$`)
-	wildcards    = strings.NewReplacer("*", "_", ">", "_")
-)
+var wildcards = strings.NewReplacer("*", "_", ">", "_")
+
+// isWord reports whether a text has 1 to 64 letters, digits, - and _. A regular expression would take a tenth of a short transaction.
+func isWord(text string) bool {
+	isOther := func(r rune) bool {
+		return !('a' <= r && r <= 'z' || '0' <= r && r <= '9' || 'A' <= r && r <= 'Z' || r == '-' || r == '_')
+	}
+	return text != "" && len(text) <= 64 && !strings.ContainsFunc(text, isOther)
+}
 
 func checkName(owner, name string) error {
-	if !documentName.MatchString(name) {
+	parts := strings.Split(name, ".")
+	if len(parts) > len(words{}) || slices.ContainsFunc(parts, func(part string) bool { return !isWord(part) }) {
 		return fmt.Errorf("journal: invalid document name %q: expected dot-separated words of letters, digits, - and _", name)
 	}
 	return checkRoom(owner)

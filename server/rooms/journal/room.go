@@ -2,7 +2,6 @@ package journal
 
 import (
 	"fmt"
-	"regexp"
 	"time"
 )
 
@@ -19,10 +18,8 @@ type room struct {
 	took      time.Duration // the longest that saving a message has taken lately
 }
 
-var roomName = regexp.MustCompile(`^[A-Za-z0-9_-]{1,64}$`)
-
 func checkRoom(name string) error {
-	if !roomName.MatchString(name) {
+	if !isWord(name) {
 		return fmt.Errorf("journal: room %q: expected 1 to 64 letters, digits, - and _", name)
 	}
 	return nil

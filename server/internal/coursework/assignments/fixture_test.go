@@ -33,7 +33,7 @@ type course struct {
 func newCourse(t *testing.T) *course {
 	c := &course{t: t, now: time.Date(2026, 10, 5, 9, 0, 0, 0, time.UTC)}
 	c.Store = assignments.Store{
-		Space: c, Retention: assignments.DefaultRetention, Now: func() time.Time { return c.now },
+		Space: c, ClassCache: new(assignments.ClassCache), Retention: assignments.DefaultRetention, Now: func() time.Time { return c.now },
 		Courses: func(ctx context.Context, id string) (assignments.Course, error) { return c.classes().Course(ctx, id) },
 		Materials: func(work string) (assignments.Material, bool) {
 			return assignments.Material{Work: work, Title: "Echo"}, work == "lab/echo"

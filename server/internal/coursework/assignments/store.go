@@ -30,14 +30,15 @@ type Space interface {
 // Materials looks up something that can be assigned.
 type Materials func(work string) (Material, bool)
 
-// A Store reads and writes assignments. It caches nothing, so any number of them can share a journal.
+// A Store reads and writes assignments. It caches nothing that can change, so any number of them can share a journal.
 type Store struct {
-	Journal   *journal.Bucket
-	Space     Space
-	Retention time.Duration // from the end of a term to the deletion
-	Materials Materials
-	Courses   Courses
-	Now       func() time.Time
+	Journal    *journal.Bucket
+	Space      Space
+	Retention  time.Duration // from the end of a term to the deletion
+	Materials  Materials
+	Courses    Courses
+	ClassCache *ClassCache
+	Now        func() time.Time
 }
 
 // RecordName is the document that every assignment has.
@@ -134,12 +135,6 @@ func (s Store) document(ctx context.Context, id string) (assignment, error) {
 		err = ErrDamaged
 	}
 	return a, err
-}
-
-// ClassOf returns the ID of an assignment's class, which never changes.
-func (s Store) ClassOf(ctx context.Context, id string) (string, error) {
-	a, err := s.document(ctx, id)
-	return a.Course, err
 }
 
 // A loader is [Store.assignment] or [Store.stored].

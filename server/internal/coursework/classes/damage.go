@@ -99,3 +99,26 @@ func (c *class) gradeLosses(ctx context.Context) (losses []string, _ error) {
 	}
 	return losses, err
 }
+
+// restoreDerived writes the lost documents that others imply, since no teacher could make up for them.
+func (c *class) restoreDerived(ctx context.Context) error {
+	homework, errHomework := c.lost(ctx, homeworkName("*"))
+	keys, errKeys := c.lost(ctx, "key.*")
+	if err := errors.Join(errHomework, errKeys); err != nil || len(homework)+len(keys) == 0 {
+		return err
+	}
+	return c.store.update(ctx, c.id, c.store.stored(c.id), func(ctx context.Context, c *class) error {
+		homework, errHomework := c.lost(ctx, homeworkName("*"))
+		ids, errRoster := c.readRows(ctx)
+		err := errors.Join(errHomework, errRoster)
+		for _, name := range homework {
+			err = errors.Join(err, c.keepHomework(ctx, strings.TrimPrefix(name, homeworkName(""))))
+		}
+		for _, id := range ids {
+			if name := keyName(c.rows[id].KeyHash); slices.Contains(keys, name) {
+				err = errors.Join(err, c.put(ctx, name, id))
+			}
+		}
+		return err
+	})
+}

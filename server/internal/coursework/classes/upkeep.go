@@ -44,7 +44,7 @@ func (s Store) Sweep(ctx context.Context, id string, up retention.Uptime) (reten
 	if step == retention.Purge {
 		return step, nil
 	}
-	return step, ignore(errors.Join(s.Settle(ctx, id), c.finishRemovals(ctx)), ErrGone)
+	return step, ignore(errors.Join(s.Settle(ctx, id), c.finishRemovals(ctx), c.restoreDerived(ctx)), ErrGone)
 }
 
 // NeedsRoom returns until when a class needs one of its rooms: its own deletion date while the room has the only copy of a meeting's
