@@ -3,7 +3,6 @@ package assignments
 import (
 	"archive/zip"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"io"
 	"strings"
@@ -26,9 +25,6 @@ const (
 
 // archiveVersion changes when an older program would misread an archive.
 const archiveVersion = 1
-
-// ErrNoWork says that a student has no such submission, or has been removed.
-var ErrNoWork = errors.New("no such submission")
 
 // A Manifest describes an archive. Its paths are relative to it, with forward slashes.
 type Manifest struct {
@@ -72,8 +68,8 @@ func fileNames(work string) (spec, ext string) {
 	return "exercise.txt", ".txt"
 }
 
-// WriteArchive writes an assignment as a zip, one submission at a time. read may return [ErrNoWork], which leaves the student out. After
-// any other error the zip has no index, so it can't be mistaken for a complete one.
+// WriteArchive writes an assignment as a zip, one submission at a time. After an error the zip has no index, so it can't be mistaken
+// for a complete one.
 func WriteArchive(w io.Writer, m Material, r Roster, read func(student string, late bool) (Submission, error)) error {
 	z := zip.NewWriter(w)
 	add := func(name string, at time.Time, text string) error {
@@ -99,9 +95,7 @@ func WriteArchive(w io.Writer, m Material, r Roster, read func(student string, l
 	taken := map[string]bool{}
 	for _, s := range r.Students {
 		onTime, late, err := readVersions(s, read)
-		if errors.Is(err, ErrNoWork) {
-			continue
-		} else if err != nil {
+		if err != nil {
 			return err
 		}
 		name := uniqueStem(s.Name, taken) + ext
@@ -142,7 +136,7 @@ func WriteArchive(w io.Writer, m Material, r Roster, read func(student string, l
 
 func utc(ms int64) time.Time { return time.UnixMilli(ms).UTC() }
 
-// readVersions reads the versions that the roster lists. Their receipts may be newer than the roster's.
+// readVersions reads the versions that the roster lists.
 func readVersions(s Student, read func(student string, late bool) (Submission, error)) (onTime, late *Submission, err error) {
 	if s.OnTime != nil {
 		onTime = new(Submission)

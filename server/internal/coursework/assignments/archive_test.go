@@ -20,12 +20,8 @@ func TestAnArchiveHasSafeAndDistinctFileNames(t *testing.T) {
 	for _, w := range want {
 		r.Students = append(r.Students, Student{Student: w[0], Name: w[0], OnTime: &Receipt{}})
 	}
-	r.Students = append(r.Students, Student{Student: "removed", OnTime: &Receipt{}, Late: &Receipt{}})
 	var b bytes.Buffer
-	err := WriteArchive(&b, Material{Spec: "checks"}, r, func(student string, late bool) (Submission, error) {
-		if late {
-			return Submission{}, ErrNoWork
-		}
+	err := WriteArchive(&b, Material{Spec: "checks"}, r, func(student string, _ bool) (Submission, error) {
 		return Submission{Text: student}, nil
 	})
 	z, unread := zip.NewReader(bytes.NewReader(b.Bytes()), int64(b.Len()))
@@ -35,7 +31,7 @@ func TestAnArchiveHasSafeAndDistinctFileNames(t *testing.T) {
 	data, _ := fs.ReadFile(z, ManifestFile)
 	m, err := ReadManifest(data)
 	if err != nil || len(m.Students) != len(want) || len(z.File) != len(want)+2 {
-		t.Fatalf("got %v, %d files and %s; want nothing of the removed student", err, len(z.File), data)
+		t.Fatalf("got %v, %d files and %s", err, len(z.File), data)
 	}
 	for i, w := range want {
 		file := m.Students[i].OnTime.File
