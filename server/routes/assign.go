@@ -10,11 +10,11 @@ import (
 	"quorumlab/server/internal/pages"
 )
 
-// assignForm serves the teacher's form. ?work= preselects what to assign, and ?class= names the room that the assignment belongs to.
+// assignForm serves the teacher's form. ?work= preselects what to assign.
 func (s *Server) assignForm(w http.ResponseWriter, r *http.Request) {
 	words, query := s.words.Assign, r.URL.Query()
 	all := s.assignable()
-	page := pages.Assign{Frame: s.reader(r, words.Title, words.Description), Groups: workGroups(words, all), Class: query.Get("class")}
+	page := pages.Assign{Frame: s.reader(r, words.Title, words.Description), Groups: workGroups(words, all)}
 	if s.Rooms != nil {
 		page.KeepDays = int(s.Rooms.KeepWork.Hours() / 24)
 	}

@@ -12,7 +12,7 @@ import (
 
 func TestTheAssignFormPreselectsWorkAndCanBeFound(t *testing.T) {
 	s := start(t, nil)
-	has(t, s, "/assignments?work=lab/unique-ids&class=ROOM", `data-class="ROOM"`, `value="lab/unique-ids" data-page="/labs/unique-ids" selected`, "your room’s results")
+	has(t, s, "/assignments?work=lab/unique-ids&class=ROOM", `value="lab/unique-ids" data-page="/labs/unique-ids" selected`)
 	has(t, s, "/assignments?work=lab/%3Cb%3E", "This site has no “lab/&lt;b&gt;” to assign")
 	for _, path := range []string{"/teach", "/find?q=homework", "/find?q=assignment"} {
 		has(t, s, path, `href="/assignments"`)

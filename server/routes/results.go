@@ -14,19 +14,9 @@ func (s *Server) roomResults(w http.ResponseWriter, r *http.Request) {
 		s.notFound(w, r)
 		return
 	}
-	s.results(w, r, pages.Results{Code: code})
-}
-
-// assignmentResults serves the same page for an assignment.
-func (s *Server) assignmentResults(w http.ResponseWriter, r *http.Request) {
-	s.results(w, r, pages.Results{Assignment: r.PathValue("id")})
-}
-
-func (s *Server) results(w http.ResponseWriter, r *http.Request, page pages.Results) {
 	words := s.words.Results
-	page.Frame = s.frame(r, words.Title, words.Description)
+	page := pages.Results{Frame: s.withBundle(s.frame(r, words.Title, words.Description), "results"), Code: code}
 	page.Canonical = ""
-	page.Frame = s.withBundle(page.Frame, "results")
 	w.Header().Set("X-Robots-Tag", "noindex")
 	s.page(w, r, http.StatusOK, page.Page())
 }

@@ -9,7 +9,7 @@ import (
 
 func TestResultsPagesAreNotIndexedOrExported(t *testing.T) {
 	served, exported := rich(t), start(t, func(s *Server) { s.Static = true })
-	for path, want := range map[string]string{"/room/khd472m/results": `data-code="KHD472M"`, "/assignments/abc/results": `data-assignment="abc"`, "/classes/abc": `data-class="abc"`} {
+	for path, want := range map[string]string{"/room/khd472m/results": `data-code="KHD472M"`, "/assignments/abc/results": `data-homework="abc"`, "/classes/abc": `data-class="abc"`} {
 		r := served.ask(t, "GET", path)
 		if r.StatusCode != http.StatusOK || !strings.Contains(r.body, want) {
 			t.Errorf("%s: got %d, and want a page with %s", path, r.StatusCode, want)

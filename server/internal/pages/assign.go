@@ -6,14 +6,13 @@ import (
 	"strconv"
 )
 
-// Assign is the teacher's form for a new assignment, with the list of this browser's assignments.
+// Assign is the teacher's form for a new assignment.
 type Assign struct {
 	Frame
 	KeepDays int // how long work is kept after its deadline; 0 for the default
 	Groups   []WorkGroup
 	Chosen   string // the work to preselect
 	Unknown  string // work that the URL names and that can't be assigned
-	Class    string // the ID of the room whose results will include the assignment
 }
 
 // A WorkGroup is one kind of work to choose from.
@@ -42,9 +41,9 @@ type AssignWords struct {
 	Grading                     [3]string // of a lab, a lesson and a design exercise
 	Unknown                     string    // {work}
 	Due, Access, AccessHelp     string
-	Retention, ForClass         string
+	Retention                   string
 	Create, NoScript            string
-	Yours, YoursAbout           string
+	Yours, YourClasses          string
 }
 
 // assignPath leads to the form, with work preselected.
@@ -71,19 +70,18 @@ func englishAssign() *AssignWords {
 			"A lesson shows its answers after a try, so its grade measures completion more than knowledge.",
 			"Earns 1 point if the design passes every run, on a seed that students never see.",
 		},
-		Labs:       "Labs: write a protocol in Python",
-		Lessons:    "Lessons: questions and challenges",
-		Designs:    "Design exercises: build a system",
-		Unknown:    "This site has no “{work}” to assign. Choose something else.",
-		Due:        "Deadline",
-		Access:     "Access key",
-		AccessHelp: "The same key that opens rooms on this site. Its administrator has it.",
-		Retention:  "Late work is accepted and marked as late. The work is kept for {days} days after the deadline, and you can extend that.",
-		ForClass:   "The grades will also appear in your room’s results, in this browser.",
-		Create:     "Create assignment",
-		NoScript:   "Turn on JavaScript to create an assignment.",
-		Yours:      "Your assignments",
-		YoursAbout: "Only this browser has this list. On another device, open an assignment’s teacher link to add it there.",
+		Labs:        "Labs: write a protocol in Python",
+		Lessons:     "Lessons: questions and challenges",
+		Designs:     "Design exercises: build a system",
+		Unknown:     "This site has no “{work}” to assign. Choose something else.",
+		Due:         "Deadline",
+		Access:      "Access key",
+		AccessHelp:  "The same key that opens rooms on this site. Its administrator has it.",
+		Retention:   "This creates a class for the work, with a gradebook. Late work is accepted and marked as late. The work is kept for {days} days after the deadline, and you can extend that.",
+		Create:      "Create assignment",
+		NoScript:    "Turn on JavaScript to create an assignment.",
+		Yours:       "Looking for work that you have assigned?",
+		YourClasses: "Open your classes",
 	}
 }
 

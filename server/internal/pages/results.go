@@ -1,11 +1,9 @@
 package pages
 
-// Results is a teacher's grid of students by polls, challenges, played rounds and assignments. It has either a room's
-// join code or an assignment's ID.
+// Results is a teacher's grid of a room's students by polls, challenges and played rounds.
 type Results struct {
 	Frame
-	Code       string
-	Assignment string
+	Code string
 }
 
 // headerFrame makes the site's header mark Teach as the current section. By its path, a room's page would mark Join.
@@ -18,7 +16,7 @@ func (m Results) headerFrame() Frame {
 type ResultsWords struct {
 	Title, Description string
 	Tabs               string // the accessible name of the tabs
-	Live, Assignments  string // the tab that leads back to the room, or to the list of assignments
+	Live               string // the tab that leads back to the room
 	Assign             string
 	Loading, NoScript  string
 }
@@ -29,7 +27,6 @@ func englishResults() ResultsWords {
 		Description: "A class's answers and grades, for its teacher.",
 		Tabs:        "This class",
 		Live:        "Live",
-		Assignments: "Assignments",
 		Assign:      "Assign",
 		Loading:     "Loading the results…",
 		NoScript:    "This page needs JavaScript.",

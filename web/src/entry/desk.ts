@@ -1,5 +1,6 @@
 // The teacher's desk at /teach.
 
+import { adoptAssignmentKeys } from "../clients/class-client/assignment-keys";
 import { Classes } from "../pages/desk/classes";
 import { movedTo } from "../pages/desk/old-anchors";
 import { Topics } from "../pages/desk/topics";
@@ -17,11 +18,13 @@ function followAddress(): void {
   const moved = movedTo(location.hash);
   if (moved) return location.replace(moved);
   if (!classes) return;
-  if (location.hash === "#rooms") void import("../pages/desk/earlier").then((m) => m.showEarlier());
+  const roomList = document.querySelector<HTMLElement>("[data-rooms]");
+  if (roomList && location.hash === "#rooms") void import("../assembly/room/rooms").then((m) => m.rooms(roomList));
   void classes.refresh(new URLSearchParams(location.hash.slice(1)).get("class") ?? undefined);
 }
 
 followAddress();
+if (classes) void adoptAssignmentKeys().then((added) => added && followAddress());
 addEventListener("hashchange", followAddress);
 // This includes the Back button, which restores the page without running this script again.
 document.addEventListener("visibilitychange", () => {

@@ -3,4 +3,4 @@
 import { showGradebook } from "../pages/gradebook/page";
 
 const root = document.getElementById("gradebook");
-if (root) void showGradebook(root, root.dataset["class"] ?? "");
+if (root) void showGradebook(root, root.dataset["class"] ?? "", root.dataset["homework"] ?? "");

@@ -8,7 +8,6 @@ import { part } from "../pages/lab/page";
 import { Preview, type LabParts } from "../pages/lab/preview";
 import { share } from "../pages/lab/share";
 import { Source } from "../pages/lab/source";
-import { saveDraft } from "../pages/lab/storage";
 import { Tabs } from "../pages/lab/tabs";
 import { decode, type Link } from "../features/share/link";
 import * as Say from "../base/words/lab";
@@ -37,7 +36,6 @@ function startLab(id: string, lab: LabParts, figure: QuorumLab): void {
       source.replace(code, Words.fromAssignment);
       showCode();
     },
-    clear: () => void saveDraft(id, undefined),
     onChange: (listener) => void source.listeners.add(listener),
   });
 }

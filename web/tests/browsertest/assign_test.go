@@ -8,6 +8,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -41,12 +42,13 @@ func TestATeacherAssignsALabAndDownloadsThirtyGrades(t *testing.T) {
 	p := open(t, "/assignments?work=lab/echo-with-retries", desktop)
 	p.click(`document.querySelector('#assign-create:enabled')`)
 	p.until("the links are shown", `document.getElementById('assign-created')`)
-	links := get[[]string](p, `[...document.querySelectorAll('#assign-created input')].map(i => i.value)`)
-	if file := p.download("Save key file"); !bytes.Contains(file, []byte(`href="`+links[1]+`"`)) {
-		t.Errorf("the key file lacks the teacher link: %s", file)
+	link := get[string](p, `document.querySelector('#assign-created input').value`)
+	saved := regexp.MustCompile(`href="(.*?#teacher=.*?)"`).FindSubmatch(p.download("Save as a file"))
+	if saved == nil {
+		t.Fatal("the saved file lacks the private link")
 	}
-	p.run(`localStorage.clear(); location.assign(` + text(links[1]) + `)`)
-	p.until("the teacher link alone opens the results, and its key leaves the address", `document.querySelector('.ql-assign-status') && !location.hash`)
+	p.run(`localStorage.clear(); location.assign(` + text(string(saved[1])) + `)`)
+	p.until("the private link alone opens the gradebook, and its key leaves the address", `document.querySelector('.ql-grid') && !location.hash`)
 
 	reference, err := os.ReadFile("../../../lessons/labs/echo-with-retries/solutions/reference.py")
 	if err != nil {
@@ -72,17 +74,21 @@ func TestATeacherAssignsALabAndDownloadsThirtyGrades(t *testing.T) {
 		p.must(name+" gets a receipt", `(async (id, key, name, text) => {
 			const post = async (verb, body) => (await fetch('/rooms/assignments/' + verb, {method: 'POST', body: JSON.stringify({id, key, ...body})})).json();
 			return (await post('hand-in', {student: (await post('join', {name})).student, text})).receipt;
-		})(`+fmt.Sprintf("%q, '%030d', %q, %s", filepath.Base(links[0]), i, name, text(code))+`)`)
+		})(`+fmt.Sprintf("%q, '%030d', %q, %s", filepath.Base(link), i, name, text(code))+`)`)
 	}
 
-	p.until("the progress bar is full", `document.querySelector('.ql-grading progress[value="30"][max="30"]')`)
-	if got := csvColumn(t, p.download("Download CSV"), "points (Echo with retries)"); !maps.Equal(got, want) {
+	p.until("everyone is graded", `document.querySelectorAll('.ql-grid td .ql-share-bar').length === 30`)
+	file := p.download("Download CSV")
+	if got := csvColumn(t, file, string(regexp.MustCompile(`points \([\d-]+ Echo with retries\)`).Find(file))); !maps.Equal(got, want) {
 		t.Errorf("the CSV file has %v, want %v", got, want)
 	}
 
-	p.click(`document.querySelector('.ql-assign-buttons > :last-child')`)
-	p.run(`window.keep = document.querySelector('.ql-assign-settings [type=date]'); keep.value = keep.max; keep.form.requestSubmit()`)
-	p.until("the work is kept for another year", `keep.form.querySelector('.good') && keep.min === keep.max`)
+	p.pressOnPage("Settings")
+	p.run(`window.keep = document.querySelector('.ql-assign-settings [type=date][max]'); keep.value = keep.max; keep.form.requestSubmit()`)
+	p.until("the work is kept for another year", `keep.form.querySelector('.good') && keep.value === keep.max`)
+	p.run(`keep.closest('dialog').close()`)
+	p.click(`document.querySelector('.ql-column-actions .quiet')`)
+	p.until("the students' link is there", `document.querySelector('dialog .ql-link-field input')?.value === `+text(link))
 	archive, dir := filepath.Join(t.TempDir(), "work.zip"), t.TempDir()
 	if err := os.WriteFile(archive, p.download("Download submissions"), 0o644); err != nil {
 		t.Fatal(err)
@@ -97,4 +103,45 @@ func TestATeacherAssignsALabAndDownloadsThirtyGrades(t *testing.T) {
 	if got := csvColumn(t, table, "total (max 10)"); !maps.Equal(got, want) {
 		t.Errorf("quorumlab grade gives %v, want %v", got, want)
 	}
+}
+
+func TestAnAssignmentsTeacherKeyOpensItsClass(t *testing.T) {
+	t.Parallel()
+	const work = "lab/unique-ids"
+	stored, listed, filed := assignHomework(t, work, nil), assignHomework(t, work, nil), assignHomework(t, work, nil)
+	store := func(h *homework) string {
+		return fmt.Sprintf(`localStorage['ql-teacher-%s'] = JSON.stringify({id: %[1]q, key: %q});`, h.ID, h.Key)
+	}
+	p := open(t, "/about", desktop)
+	p.run(store(stored) + `location.assign('/assignments/` + stored.ID + `/results')`)
+	p.until("a stored key opens the gradebook", `location.pathname === '/classes/`+stored.Course+`' && document.querySelector('.ql-column-actions')`)
+
+	p.run(store(listed) + `location.assign('/teach')`)
+	p.until("the desk lists another's class", `document.querySelector('.desk-card[data-class="`+listed.Course+`"]')`)
+	p.pressOnPage(deskOpen)
+	chooseOnDesk(p, []byte(`<a href="https://example.edu/assignments/`+filed.ID+`/results#teacher=`+filed.Key+`">Open the results</a>`))
+	p.until("a key file adds its class", deskCard+`?.dataset.class === `+text(filed.Course))
+	p.must("only the classes have the keys", `!Object.keys(localStorage).some(k => k.startsWith('ql-teacher-'))`)
+}
+
+func TestATeacherReplacesAStudentsLinkAndDeletesTheAssignment(t *testing.T) {
+	t.Parallel()
+	h := assignHomework(t, "lab/unique-ids", map[string]string{"Ada": "pass"})
+	sight := desktop
+	sight.allow = deskDeleted
+	p := open(t, "/assignments/"+h.ID+"/results#teacher="+h.Key, sight)
+	p.studentSees("1 of 1 handed in")
+	p.run(`Object.defineProperty(navigator, 'clipboard', {value: {writeText: async link => { window.copied = link }}})`)
+	p.click(`document.querySelector('.ql-grid tbody th')`)
+	p.studentPresses("New private link")
+	p.studentPresses("New private link")
+	p.studentPresses("Copy link")
+	p.until("it is copied", `window.copied`)
+	openAt(t, get[string](p, `copied`), phone).studentSees("Handed in on time")
+
+	p.click(`document.querySelector('.ql-column-actions .quiet')`)
+	p.studentPresses("Delete assignment")
+	p.studentPresses("Delete assignment")
+	p.until("the desk opens", `location.pathname === '/teach'`)
+	p.must("the browser keeps no key", `!JSON.stringify(localStorage).includes(`+text(h.Key)+`)`)
 }

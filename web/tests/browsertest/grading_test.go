@@ -38,6 +38,7 @@ type gradedWork struct {
 type homework struct {
 	testing.TB
 	ID, Key  string
+	Course   string
 	texts    map[string]string // by the student's name
 	students map[string]string // their IDs
 }
@@ -93,7 +94,7 @@ func hasCached(grades int) string {
 	return fmt.Sprintf(`Object.keys(await %s).length === %d`, cachedGrades, grades)
 }
 
-// results opens the results page, which starts to grade.
+// results opens the gradebook by the assignment's teacher link, and it starts to grade.
 func (h *homework) results() *tab {
 	h.Helper()
 	return open(h.TB, "/assignments/"+h.ID+"/results#teacher="+h.Key, firstVisit(desktop))
@@ -167,9 +168,9 @@ func TestThePageAndTheCommandGiveALabTheSameGrades(t *testing.T) {
 		t.Fatalf("got %+v", grades)
 	}
 
-	h.post("remove", map[string]any{"key": h.Key, "student": h.students["endless"]}, nil)
+	postToRooms(t, "classes/remove", map[string]any{"id": h.Course, "key": h.Key, "student": h.students["endless"]}, nil)
 	p.run(`window.old = true; location.reload()`)
-	p.until("the page has its grades again", `!window.old && (bar => bar.max === 4 && bar.value === 4)(document.querySelector('.ql-grading progress'))`)
+	p.until("the page has its grades again", `!window.old && document.querySelectorAll('.ql-grid td .ql-share-bar').length === 4`)
 	p.must("they came from the cache", `!performance.getEntriesByType('resource').some(r => r.name.endsWith('/read'))`)
 	p.until("the removed student's grade has left the cache", hasCached(4))
 

@@ -94,11 +94,21 @@ func TestALabIsHandedInOnAPhoneAndContinuedOnALaptop(t *testing.T) {
 	laptop.must("the refusal leaves the draft", draft+` === `+text(wrong))
 
 	laptop.do(chromedp.Navigate(private))
+	laptop.studentSees("Ada · device number")
+	laptop.studentPresses("Open")
 	laptop.handInPress("Use the other version")
 	laptop.until("the phone's work is here", handInStatus+`.startsWith('Handed in') && `+draft+` === `+text(right))
-	laptop.must("the key has left the address", `!location.hash && !history.state`)
 	laptop.handInPress("Details")
 	laptop.handInSays("Replaced versions")
+
+	// Earlier releases gave out links to the assignment itself.
+	_, key, _ := strings.Cut(private, "#student=")
+	earlier := link + "#student=0123456789abcdef01234567." + key
+	tablet := open(t, earlier, desktop)
+	tablet.until("the link opens her work", handInStatus+`?.startsWith('Handed in') && `+draft+` === `+text(right))
+	tablet.must("the key has left the address", `!location.hash && !history.state`)
+	classmate.do(chromedp.Navigate(site + earlier))
+	classmate.studentSees("You opened Ada’s private link, but Bob is signed in")
 }
 
 func TestADesignIsHandedInFromThePlainPageAndClearedForTheNextStudent(t *testing.T) {
@@ -115,8 +125,11 @@ func TestADesignIsHandedInFromThePlainPageAndClearedForTheNextStudent(t *testing
 	p.handInAs("Ada")
 	p.handInSays(receiptCode(changed))
 	p.handInPress("Close")
-	p.handInPress("Not you?")
-	p.handInPress("Sign out and remove the work")
+	p.studentPresses("Class")
+	p.studentPresses("Sign out")
+	p.studentPresses("Sign out and remove the work")
+	p.until("she has left", `location.pathname === '/room'`)
+	p.do(chromedp.Navigate(site + "/design?exercise=checkout"))
 	p.until("the next student starts from the beginning", handInStatus+` === 'Not handed in' && `+designText+` === `+text(e.Start()))
 	p.click(`document.querySelector('[data-opens=room]')`)
 	p.until("a room's address keeps the assigned exercise", `/exercise=checkout&room=/.test(location.search)`)

@@ -30,7 +30,7 @@ func TestEveryBrowserEditsHandsInAndGradesALab(t *testing.T) {
 		p.click(`document.querySelector('#assign-create:enabled')`)
 		p.until("the links are shown", `document.getElementById('assign-created')`)
 		var links []string
-		p.check(p.eval(`[...document.querySelectorAll('#assign-created input')].map(i => i.value)`, &links))
+		p.check(p.eval(`[...document.querySelectorAll('#assign-created :is(input, a)')].map(e => e.value ?? e.href)`, &links))
 		p.run(`localStorage.setItem('ql-lab-draft:at-most-once-rpc', ` + strconv.Quote(wrong.Code) + `)`)
 		p.figure(links[0])
 		p.until("the editor is styled", editor+`?.querySelector('.cm-line') && getComputedStyle(`+editor+`.querySelector('.cm-scroller')).display === 'flex'`)

@@ -1,7 +1,7 @@
 // Runs each case in a new world, and prints JSON: its failure, or "", by its name.
 
 import { textMax } from "../../src/base/bridge/coursework-limits";
-import { warning } from "../../src/pages/assignments/student/status";
+import { needsName, warning } from "../../src/pages/assignments/student/status";
 import { Words } from "../../src/base/words/hand-in";
 import { Device, due, starter, World } from "./world";
 
@@ -34,7 +34,7 @@ async function twoDevices(world: World): Promise<[Device, Device]> {
 
 /** A device with Ada's key for the class whose homework this is. */
 function inClass(world: World): Device {
-  world.course = "C";
+  world.joinable = false;
   if (!world.students.has("Ada")) world.students.set("Ada", { name: "Ada", key: "class key" });
   return Object.assign(new Device(world), { classKey: "class key" });
 }
@@ -264,18 +264,50 @@ const cases: Record<string, (world: World) => Promise<void>> = {
     same([d.status, world.newest("Ada")], [Words.changed, "two"]);
   },
 
-  async "another student's link changes nothing until the first signs out"(world) {
+  async "another student's link changes nothing"(world) {
     const shared = await ada(world), bob = new Device(world), { key } = shared.link;
     bob.type("Bob's");
     await bob.session.handIn("Bob");
-    await shared.session.restore("two");
-    same([await shared.session.openLink(bob.link), shared.session.me?.name, shared.text], ["Bob", "Ada", "two"]);
-    await shared.session.signOut("clear");
-    await shared.reload();
-    same([shared.storage.json.includes(key), shared.text, earlier(shared), shared.status], [false, starter, [], Words.notHandedIn]);
-    await shared.session.openLink(bob.link);
-    await world.pass(60_000);
-    same([shared.text, world.newest("Ada")], ["Bob's", "one"]);
+    same([await shared.session.openLink(bob.link), shared.session.me?.name, shared.classKey, shared.text], [false, "Ada", key, "one"]);
+    const onClassPage = Object.assign(new Device(world), { classKey: key });
+    same([await onClassPage.session.openLink(bob.link), onClassPage.classKey, onClassPage.text], [false, key, starter]);
+  },
+
+  async "joining by name, or by a private link, gives the browser the class's key"(world) {
+    const [first, second] = await twoDevices(world), key = world.students.get("Ada")?.key;
+    same([first.classKey, second.classKey], [key, key]);
+  },
+
+  async "a key that was stored without a class becomes the class's, and its draft is saved"(world) {
+    const d = await ada(world), { key } = d.link;
+    d.storage.json = d.storage.json.replace(',"course":"C","joinable":true', "");
+    [d.classKey, d.text] = [undefined, "two"];
+    await d.reload();
+    await world.pass(20_000);
+    same([d.classKey, d.status, world.newest("Ada")], [key, Words.changed, "two"]);
+  },
+
+  async "a student whose record is lost joins again with the same key"(world) {
+    const d = await ada(world), { key } = d.link;
+    world.students.clear();
+    world.faults = ["lost record"];
+    await d.reload();
+    await d.session.handIn("Ada");
+    same(world.students.get("Ada")?.key, key);
+  },
+
+  async "a removed student can join by name again, unless joining is locked"(world) {
+    const d = await ada(world);
+    world.students.clear();
+    await d.reload();
+    same(needsName(d.session), true);
+    world.locked = true;
+    await d.reload();
+    same([needsName(d.session), d.status], [false, Words.joinFirst]);
+    world.locked = false;
+    await d.reload();
+    await d.session.handIn("Ada");
+    handedIn(d, 1);
   },
 
   async "a class's homework needs no name, and follows the student to another device"(world) {

@@ -7,9 +7,9 @@ import (
 	"quorumlab/web/tests/internal/testkit"
 )
 
-func TestTheTeachersKeysDeadlinesRosterAndColumn(t *testing.T) {
+func TestTheTeachersKeysDeadlinesAndColumn(t *testing.T) {
 	t.Setenv("TZ", "America/New_York")
-	if got := strings.TrimSpace(string(testkit.Node(t, "teacher.ts"))); got != "23 checks" {
+	if got := strings.TrimSpace(string(testkit.Node(t, "teacher.ts"))); got != "14 checks" {
 		t.Error(got)
 	}
 }

@@ -15,13 +15,14 @@ const settle = (): Promise<void> => new Promise((resolve) => setTimeout(resolve)
 type Version = Receipt & { readonly text: string };
 interface StudentRecord { name: string; key: string; onTime?: Version; late?: Version; draft?: Version | undefined; last?: Version; lostDraft?: string }
 
-/** lost: the request takes effect, but its answer is lost. hangs: it never gets an answer. Anything else is a refusal's code. */
+/** lost: the request takes effect, but its answer is lost. hangs: it never gets an answer. Anything else names a refusal. */
 type Fault = "lost" | "hangs" | (string & {});
 
 export class World {
   now = 0;
-  /** The class whose homework the assignment is. A key alone then identifies a student. */
-  course: string | undefined;
+  /** Whether students can join the class by the assignment's link. */
+  joinable = true;
+  locked = false;
   readonly students = new Map<string, StudentRecord>();
   /** What happens to the next requests. "" is a normal one. */
   faults: Fault[] = [];
@@ -53,7 +54,7 @@ export class World {
     join: (_, name, key, init) => this.#serve("join", init, () => {
       if ((this.students.get(name)?.key ?? key) !== key) throw { code: "taken", say: "taken" };
       if (!this.students.has(name)) this.students.set(name, { name, key });
-      return this.#own(this.#record({ id: "", student: name, key }));
+      return this.#own(this.#record({ id: "", key }));
     }),
     own: (me, attempt, init) => this.#serve("own", init, () => {
       const r = this.#record(me);
@@ -76,14 +77,15 @@ export class World {
     const fault = this.faults.shift();
     this.requests.push(verb);
     if (!fault) return handle();
+    if (fault === "lost record") throw { code: "lost", say: fault };
     if (fault === "lost") handle();
     if (fault === "hangs") await new Promise((resolve) => init?.signal?.addEventListener("abort", resolve));
     throw { code: fault === "lost" || fault === "hangs" ? "down" : fault, say: fault };
   }
 
   #about(): About {
-    return { id: "A", work: "lab/x", title: "X", page: "/labs/x", created: 0, due, deletes: 2 * due, locked: false, now: this.now,
-      ...(this.course && { course: this.course }) };
+    return { id: "A", work: "lab/x", title: "X", page: "/labs/x", created: 0, due, deletes: 2 * due, locked: this.locked, now: this.now,
+      course: "C", joinable: this.joinable };
   }
 
   #own({ name, onTime, late, draft, lostDraft }: StudentRecord): Own {
@@ -91,14 +93,14 @@ export class World {
       ...(lostDraft && { lostDraft }) };
   }
 
-  #record({ student, key }: StudentKey): StudentRecord {
-    const record = this.course ? [...this.students.values()].find((r) => r.key === key) : this.students.get(student);
-    if (record?.key !== key) throw { code: "pass", say: "pass" };
+  #record({ key }: StudentKey): StudentRecord {
+    const record = [...this.students.values()].find((r) => r.key === key);
+    if (!record) throw { code: "pass", say: "pass" };
     return record;
   }
 
   #writable(me: StudentKey, text: string, base: string): StudentRecord {
-    const record = this.#record(me), newest = this.newest(me.student);
+    const record = this.#record(me), newest = this.newest(record.name);
     if (newest !== undefined && newest !== text && sha256(newest) !== base) throw { code: "stale", say: "stale" };
     return record;
   }
@@ -154,7 +156,6 @@ export class Device {
       untouched: () => this.text === starter,
       borrowed: () => this.borrowed,
       load: (text) => this.type(text),
-      clear: () => this.type(starter),
       onChange: (listener) => void (this.#listener = listener),
     };
     return new Session("A", work, {
@@ -174,6 +175,7 @@ export class Device {
       },
       newKey: () => `key-${++keys}`,
       classKey: () => this.classKey,
+      keepClassKey: (_, key) => void (this.classKey = key),
       rescue: (text) => void this.rescued.push(text),
     });
   }

@@ -148,7 +148,7 @@ function csv(hidden: boolean): string {
   const columns = [...term.meetings.map(totalColumn), ...term.homework.map((record) => new HomeworkColumn(record).summary(true).column)];
   const labels = new Map(students.map(({ student, name }) => [student, name]));
   const source = { names: [...labels.keys()], labels, columns, studentControls: () => undefined, close: () => undefined };
-  return csvOf(tableOf([source], hidden ? (keys) => keys.map((_, i) => i) : undefined));
+  return csvOf(tableOf(source, hidden ? (keys) => keys.map((_, i) => i) : undefined));
 }
 
 function checkCSV(): void {

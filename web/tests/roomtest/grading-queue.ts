@@ -37,7 +37,11 @@ function keep(): { ask(request: string): Promise<LabGrades>; end(): void } {
 }
 
 Object.defineProperty(globalThis, "navigator", { value: { hardwareConcurrency: 4 } });
+/** The queue's timer for trying failures again, which the test fires by hand. */
+let retry = (): void => undefined;
+const realTimeout = setTimeout;
 Object.assign(globalThis, {
+  setTimeout: (run: () => void, ms = 0) => (ms >= 2000 && ms <= 8000 ? ((retry = run), 0) : realTimeout(run, ms)),
   keep, __BUILD__: "", __POOL_URL__: "data:text/javascript,export const poolOf = () => ({ keep })",
   matchMedia: () => ({ matches: false }),
   fetch: async () => (online ? { ok: true, json: async () => ({ spec: "" }) } : Promise.reject(new TypeError())),
@@ -49,7 +53,7 @@ let changed = (): void => undefined;
 const queue = new GradingQueue({ id: "a", work: "lab/x", secret: "s", deletes: 0 }, () => changed());
 
 /** Prints the texts that workers were given, and then some texts' statuses, once the queue has stopped or a condition holds. */
-async function print(texts: string[], reached = (): boolean => !queue.progress.running): Promise<void> {
+async function print(texts: string[], reached = (): boolean => texts.every((text) => ["graded", "failed"].includes(queue.status(text).state))): Promise<void> {
   await new Promise<void>((resolve) => {
     changed = () => {
       if (reached()) resolve();
@@ -65,11 +69,11 @@ async function main(): Promise<void> {
   queue.set([handed("a"), handed("a")]);
   await print(["a"]);
   [online, loadable] = [true, false];
-  queue.resume();
+  retry();
   await print(["a"], () => queue.status("a").state === "failed" && running.size === 0 && JSON.stringify(queue.status("a")).includes("no module"));
   loadable = true;
-  queue.resume();
-  await print(["a"], () => queue.progress.graded === 2);
+  retry();
+  await print(["a"], () => queue.status("a").state === "graded");
 
   queue.set([handed("a"), handed("crowded"), handed("crash"), handed("b", "newer"), handed("c", "newer"), handed("c")]);
   await print(["crowded", "crash", "b", "c"]);

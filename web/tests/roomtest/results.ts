@@ -1,4 +1,4 @@
-// Prints what the results page makes of some sources: its rows, aliases and CSV file, and the columns of a room.
+// Prints what the results page makes of a source: its rows, aliases and CSV file, and the columns of a room.
 
 import type { Deal, RoundView } from "../../src/base/bridge/schema";
 import { numbering } from "../../src/pages/results/aliases";
@@ -23,15 +23,12 @@ function source(heading: string, work: Readonly<Record<string, string | number |
   return { names: Object.keys(work), columns: [{ id: "c", kind: "", title: "", summary: "", share: 0, headings: [heading], cell }], studentControls: unused, close: unused };
 }
 
-const merged = csvOf(tableOf([
-  source("Poll", { "Ann Lee": "yes", "Éva": "no", "Jo Ann": "a", "JoAnn": "b", "Zed": undefined }),
-  source("Lab", { " ann  LEE": 0, "E\u0301va": 7.5, "Bo": -1 }),
-]));
+const file = csvOf(tableOf(source("Poll", { "Zed": undefined, "Éva": 7.5, "Jo Ann": "a", "JoAnn": "b", "Bo": -1, "Ann Lee": 0 })));
 
 const names = Array.from({ length: 40 }, (_, i) => `Name ${i + 10}`);
 function aliases(all: readonly string[]): string[] {
   const only = source("", Object.fromEntries(all.map((name) => [name, 1])));
-  return tableOf([only], numbering("room")).rows.map((row) => `${row.shown}=${row.names.get(only)}`);
+  return tableOf(only, numbering("room")).rows.map((row) => `${row.shown}=${row.key}`);
 }
 const aliasesAtFirst = aliases(names), aliasesAfterReload = aliases(["Aaron", ...names.slice().reverse()]);
 
@@ -74,4 +71,4 @@ const rounds = roundSection([play([2, 3], "wait", "bad", "good"), play([3, 2], "
   roleplay: (protocol) => ({ protocol, title: "Toy", guarantee: "", seats, rounds: [{ title: "First", intro: "" }] }), view, link: unused,
 });
 
-console.log(JSON.stringify({ merged, aliasesAtFirst, aliasesAfterReload, stored: [...stored.values()].join(), room: [polls, challenges, rounds].flatMap((s) => print(s)), projected: print(polls, true) }));
+console.log(JSON.stringify({ file, aliasesAtFirst, aliasesAfterReload, stored: [...stored.values()].join(), room: [polls, challenges, rounds].flatMap((s) => print(s)), projected: print(polls, true) }));

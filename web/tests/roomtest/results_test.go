@@ -24,15 +24,15 @@ func parseCSV(t *testing.T, file string) [][]string {
 func TestResults(t *testing.T) {
 	var got struct {
 		AliasesAtFirst, AliasesAfterReload, Room, Projected []string
-		Merged, Stored                                      string
+		File, Stored                                        string
 	}
 	if err := json.Unmarshal(testkit.Node(t, "results.ts"), &got); err != nil {
 		t.Fatal(err)
 	}
 
-	t.Run("rows merge by name and missing work is blank", func(t *testing.T) {
-		const want = `[["Name" "Poll" "Lab"] ["Ann Lee" "yes" "0"] ["Bo" "" "-1"] ["Éva" "no" "7.5"] ["Jo Ann" "a" ""] ["JoAnn" "b" ""] ["Zed" "" ""]]`
-		if rows := fmt.Sprintf("%q", parseCSV(t, got.Merged)); rows != want {
+	t.Run("rows are sorted by name, and missing work is blank", func(t *testing.T) {
+		const want = `[["Name" "Poll"] ["Ann Lee" "0"] ["Bo" "-1"] ["Éva" "7.5"] ["Jo Ann" "a"] ["JoAnn" "b"] ["Zed" ""]]`
+		if rows := fmt.Sprintf("%q", parseCSV(t, got.File)); rows != want {
 			t.Errorf("got  %s\nwant %s", rows, want)
 		}
 	})

@@ -21,6 +21,6 @@ function source(value: string | number): Source {
 const withoutHeader = (file: string): string => file.slice(file.indexOf("\n") + 1);
 
 console.log(JSON.stringify((JSON.parse(process.argv[2] ?? "[]") as (string | number)[]).map((value) => ({
-  results: withoutHeader(resultsCSV(tableOf([source(value)]))),
+  results: withoutHeader(resultsCSV(tableOf(source(value)))),
   experiment: withoutHeader(experimentCSV([{ value: String(value), published: -1, own: undefined, done: 0, sample: undefined }])),
 }))));

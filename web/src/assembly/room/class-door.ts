@@ -71,7 +71,7 @@ export async function askToJoin(main: HTMLElement, code: string, className: stri
 function classItem({ role, id, name, code }: Membership): HTMLElement {
   const teaches = role === "teacher";
   return h("li", {}, h("a", { href: teaches ? `/room/${code}` : classPath(role, id) },
-    h("b", { dir: "auto" }, name), h("small", {}, teaches ? Words.teacher : codeInGroups(code))));
+    h("b", { dir: "auto" }, name), h("small", {}, teaches ? Words.teacher : code && codeInGroups(code))));
 }
 
 /** Lists this browser's classes under the form that asks for a code. */

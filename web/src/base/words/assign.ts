@@ -7,28 +7,21 @@ export enum Words {
   create = "Create assignment",
   studentsLink = "Students’ link",
   studentsLinkHelp = "Send this link to your students. They do the work, press “Hand in” and type their name.",
-  teacherLink = "Your private teacher link",
-  teacherLinkWarning = "This link is your key to the grades, so save it and don’t share it. Browsers can forget it without asking, Safari after just a week, and a bookmark of the results won’t have it.",
-  saveKeyFile = "Save key file",
+  teacherLink = "Your private link",
+  teacherLinkWarning = "This link is your key to the grades, so save it and don’t share it. Browsers can forget it without asking, Safari after just a week, and a bookmark of the gradebook won’t have it.",
   keyFileHead = `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
 <style>body { font: 1rem/1.5 system-ui, sans-serif; max-width: 40em; margin: 2em auto; padding: 0 1em; overflow-wrap: anywhere; }</style>`,
   keyFileNote = "Keep this file private. Anyone who has the link below can read and delete your students’ work.",
-  keyReplaced = "The site administrator has replaced the teacher link. Open the new one to see the latest results.",
   notStored = "This browser can’t store the link, so copy it before you leave this page.",
   copy = "Copy",
   copied = "Copied",
   unreachable = "Other devices can’t reach this server, so this link works only on this computer.",
   unreachableHelp = "Restart the server with “--addr :8080” for students on the same network, or set its public address with “--url”.",
   nearby = "This address works only on your local network. Students can’t open it from home.",
-  openResults = "Open the results",
+  openGradebook = "Open the gradebook",
   another = "Assign something else",
-  untitled = "Assignment",
-  gone = "Deleted or expired.",
-  wrongKey = "The server doesn’t accept this browser’s key. Open the full teacher link.",
-  removeFromList = "Remove from this list",
   noCount = "Can’t reach the server.",
 
-  noKey = "Only the teacher can see these results. If you are the teacher, open your key file or your private teacher link. If you have lost both, send this page’s address to the site administrator, who can give you a new link.",
   notHandedIn = "not handed in",
   waiting = "not graded yet",
   waitingNote = "Not graded yet.",
@@ -38,35 +31,15 @@ export enum Words {
   lateDamaged = "late: damaged",
   damagedNote = "A storage failure on the server damaged this submission. Ask the student to hand it in again.",
   offline = "Can’t reach the server. These results may be out of date. Retrying…",
-  deleted = "This assignment has been deleted or has expired.",
-  grading = "Grading progress",
-  pause = "Pause",
-  resume = "Resume grading",
 
-  links = "Links",
-  showTeacherLink = "Show the teacher link",
   manage = "Manage assignment",
   deadline = "Deadline",
   changeDeadline = "Change deadline",
   deadlineHelp = "Work that was on time stays on time. If you extend the deadline, late work from before the new one becomes on time.",
-  keepUntil = "Keep the work until",
-  keepLonger = "Keep longer",
-  keepHelp = "You can add up to a year at a time.",
-  lock = "Lock joining",
-  lockHelp = "No new names can join. Students who have joined can still hand in.",
-  locked = "Joining is locked.",
   download = "Download submissions",
   downloadHelp = "A zip with everyone’s work. Optionally, this command gives the same grades in a terminal:",
   deleteAssignment = "Delete assignment",
   deleteAssignmentQuestion = "Delete this assignment and all of its students’ work? This can’t be undone.",
-
-  newLink = "New private link",
-  newLinkHelp = "A student who has lost their device or their private link needs a new link to continue.",
-  newLinkQuestion = "Create a new private link for this student? Their old link and devices will stop working. Their submissions are not affected.",
-  privateLink = "The student’s private link",
-  privateLinkHelp = "Send it to this student only. It is shown once.",
-  deleteStudent = "Delete their data",
-  deleteStudentQuestion = "Delete this student’s name, work and grades from this assignment? This can’t be undone.",
 
   graded = "Graded in this browser.",
   gradedSecretly = "Graded in this browser with secret seeds.",
@@ -112,11 +85,9 @@ export const assigned = (title: Put): string => `“${title}” is assigned`;
 export const due = (ms: number): string => `Due ${timeInZone(ms)}.`;
 export const deletes = (ms: number): string => `All work is deleted on ${format(ms, { dateStyle: "medium" })}.`;
 export const downloadBefore = (ms: number): string => `${deletes(ms)} Download the grades before then.`;
-export const keyFileTitle = (title: Put): string => `Teacher key for “${title}”`;
 export const copyOf = (what: Put): string => `Copy: ${what}`;
 export const handedInCount = (n: number, joined: number): string => (joined ? `${n} of ${joined} handed in` : "No one has joined yet");
 
-export const kindDue = (kind: Put, ms: number): string => `${kind} · due ${time(ms)}`;
 export const context = (kind: Put, title: Put): string => `${kind}: ${title}`;
 export const heading = (title: Put, column: Put): string => `${column} (${title})`;
 export const score = (points: number, of: number): string => `${points} of ${of}`;
@@ -124,24 +95,17 @@ export const latePoints = (points: number): string => `late: ${points}`;
 export const studentResult = (name: Put, result: Put): string => `${name}: ${result}`;
 export const receipt = (ms: number, attempt: number, code: Put, late: boolean): string => `Handed in ${late ? "late, " : ""}${time(ms)}, attempt ${attempt}. Receipt\u00a0${code}.`;
 export const passing = (n: number, of: number): string => `${n} of ${of} pass`;
-export const progress = (done: number, of: number): string => `Graded ${done} of ${of} ${plural(of, "submission", "submissions")}.`;
 export const incomplete = (n: number, title: Put): string =>
   plural(n, `1 submission for “${title}” isn’t graded, so its grade is blank.`, `${n} submissions for “${title}” aren’t graded, so their grades are blank.`);
-export const stale = (title: Put): string => `The server can’t be reached, so recent submissions for “${title}” may be missing.`;
 export const damaged = (n: number): string =>
   `A storage failure on the server damaged ${plural(n, "1 submission", `${n} submissions`)}, marked below. ` +
   `Ask ${plural(n, "that student", "those students")} to hand in again. Unchanged work keeps its original time.`;
-export const damagedCount = (n: number): string => `, ${n} damaged`;
-export const lostStudents = (n: number): string =>
-  `A storage failure on the server removed ${plural(n, "1 student", `${n} students`)} from this list. Ask anyone who is missing to hand in again.`;
-export const notGraded = (why: Put): string => `${why} You can still read the submissions, and download them under “${Words.manage}”.`;
 export const average = (points: number, of: number, full: number, students: number): string =>
   `The average is ${points} of ${of} points.${full > 0 ? ` ${full} of ${students} got full marks.` : ""}`;
 export const lateOnly = (result: Put): string => `late only, ${result}`;
 export const lateVersion = (result: Put): string => `Late version: ${result}`;
 export const failure = (title: Put): string => `Failed: ${title}`;
 export const repeated = (title: Put, n: number): string => `${title} (${n})`;
-export const quoted = (title: Put): string => `“${title}”:`;
 /** For a spreadsheet: the local date and time, and then the zone at that moment. */
 export const timestamp = (local: Put, ms: number): string => `${local} ${format(ms, { year: "numeric", timeZoneName: "short" }).split(" ").at(-1)}`;
 export const gradeCommand = (file: Put): string => `quorumlab grade ${file}`;

@@ -39,6 +39,8 @@ export enum Words {
   noReplays = "This meeting’s room has expired, so it can’t be replayed.",
 
   homework = "Homework",
+  lockLink = "To lock it, turn off “Let students join without asking” in Settings. Students who have joined can still hand in.",
+  deleteJoinableQuestion = "Delete this assignment and all of its students’ work? If the class has no other homework and no meetings, it is deleted too. This can’t be undone.",
   notYet = "not yet",
   comment = "comment",
   sentWithGrade = "sent with the grade",
@@ -60,6 +62,8 @@ export enum Words {
   mergeAbout = "Combines both rows under the name that you choose here. You can undo it.",
   mergedRows = "Merged into this row",
   undoMerge = "Undo merge",
+  newLink = "New private link",
+  sendNewLink = "Copy the new link now, and send it to this student only.",
   deleteStudent = "Delete student",
   showNamesFirst = "Turn off “Hide names” to rename, merge or delete a student.",
 
@@ -98,6 +102,12 @@ export const notReleased = (why: string): string => `Not all grades were release
 export const commentFor = (name: string): string => `Comment for ${name}`;
 export const commentNotSaved = (why: string): string => `A comment isn’t saved yet. ${why}`;
 export const joined = (name: string, ms: number): string => `${name}, joined ${format(ms, { dateStyle: "medium", timeStyle: "short" })}`;
+export const reconnect = (name: string, code: string): string =>
+  `If they have lost their link or device, have them press Join on this site, and enter ${code} and the name “${name}”. Then press “Same student” on the card that appears here.`;
+export const newLinkQuestion = (name: string): string =>
+  `Create a new private link for ${name}? Their old link and devices will stop working. Their work and grades stay.`;
+export const lostReceipts = (n: number): string =>
+  `A storage failure on the server removed the submissions of ${plural(n, "1 student", `${n} students`)}. Ask anyone whose work is missing to hand in again.`;
 export const deleteStudentQuestion = (name: string): string => `Delete ${name}, with all their answers, work and grades? This can’t be undone.`;
 export const deleteClassQuestion = (name: string): string => `Delete “${name}”, with its roster, answers, work and grades? This can’t be undone.`;
 export const review = (n: number): string => `Review ${n} ${plural(n, "change", "changes")}`;

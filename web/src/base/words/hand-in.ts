@@ -36,7 +36,7 @@ export enum Words {
   lateUnlessArrived = "The deadline has passed. Unless an earlier try reached the server, this will be marked late.",
   onTimeKept = "The version that you handed in on time is kept too.",
   again = "You can hand in again. Your teacher gets your last version before the deadline, and your last one after it.",
-  locked = "Your teacher has closed this assignment to new students. If you have already joined, open your private link. Otherwise, ask your teacher to unlock it.",
+  locked = "Your teacher has closed this assignment to new students. If you have already joined, open your private link. Otherwise, ask your teacher for the class code.",
   revoked = "Your teacher has replaced your private link or removed you from this assignment. Ask for a new link, or hand in under your name again.",
   badLink = "This private link doesn’t work. It may be incomplete, or your teacher may have replaced it. Ask your teacher for a new one.",
   goneRefusal = "This assignment has been deleted or has expired, so nothing can be handed in.",
@@ -59,7 +59,6 @@ export enum Words {
   receiptCode = "Receipt code",
   onTime = "on time",
   late = "late",
-  gradedLater = "Your teacher grades it later. The grade doesn’t appear on this page.",
   saveLink = "Save your private link. You need it on any other device, or if this browser’s data is cleared.",
   notRemembered = "This browser can’t remember you. Save your private link now, or you will need a new one from your teacher.",
 
@@ -74,7 +73,7 @@ export enum Words {
 
   getLink = "Get my private link",
   privateLink = "Your private link",
-  linkNote = "Open it on your other device to continue there. Don’t share it: anyone who has it can read your work and hand in as you.",
+  linkNote = "It opens your class page on any device, with this homework and your grade. Don’t share it: anyone who has it can read your work and hand in as you.",
   copy = "Copy link",
   copied = "Copied",
   savingDraft = "Saving your draft…",
@@ -96,9 +95,7 @@ export enum Words {
 
   signOutClear = "Sign out and remove the work",
   signOutKeep = "Sign out, but keep the work",
-  keepWorkNote = "Keep the work only if it is yours: the next person at this computer will see it.",
   downloadWork = "Download the work",
-  signOutUnsaved = "The server doesn’t have the latest changes on this page. Download them first, or they will be lost.",
 }
 
 const day = 86_400_000;
@@ -126,8 +123,3 @@ export const attempt = (n: number, late: boolean): string => `${n}, ${late ? Wor
 export const submission = (n: number, late: boolean, time: string, code: string): string => `Attempt ${attempt(n, late)}, ${time}. Receipt code ${code}`;
 export const replaced = (time: string): string => `Replaced ${time}`;
 export const otherVersion = (time: string, handed: boolean): string => `Other version, ${handed ? "handed in" : "saved"} ${time}`;
-
-export const signOutTitle = (name: string): string => `Not ${name}?`;
-export const switchTo = (name: string): string => `You opened ${name}’s private link, but another student is working in this browser.`;
-export const signOutNote = (name: string): string =>
-  `Signing out removes ${name}’s key and replaced versions from this browser. Work that was handed in stays handed in. To come back, ${name} needs their private link, or a new one from the teacher. If the link was opened here, also delete it from the browser’s history.`;

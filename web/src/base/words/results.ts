@@ -32,6 +32,5 @@ export const verdicts = { right: "Correct:", wrong: "Incorrect:", unknown: "Not 
 export const students = (n: number): string => `${n} ${plural(n, "student", "students")}`;
 export const alias = (n: number): string => `Student ${n}`;
 export const outOf = (n: number, unit?: string): string => (unit ? `of ${n} ${unit}` : `of ${n}`);
-export const missingSource = (why: string): string => `Some columns are missing. ${why}`;
 export const incomplete = (why: string): string => `The file would be incomplete. ${why}`;
 export const documentTitle = (title: string, rest: string): string => `${title} · ${rest}`;

@@ -5,11 +5,13 @@ import { ask } from "../../clients/room-client/passes";
 
 export type { About, Own, Receipt, Roster, Student } from "../../base/bridge/assignments";
 
-export type StudentKey = Link;
+/** An assignment's ID, and a key of its class. */
 export type TeacherKey = Omit<Link, "student">;
+/** With the student's ID, the server can tell a record that it has lost from a wrong key. */
+export type StudentKey = TeacherKey & Pick<Request, "student">;
 
 /** access is the site's access key, if it has one. */
-export type NewAssignment = Required<Pick<Request, "work" | "due">> & Pick<Request, "class" | "access">;
+export type NewAssignment = Required<Pick<Request, "work" | "due">> & Pick<Request, "access">;
 
 /** The response to hand-in, which always has a receipt. */
 export type HandedIn = Own & { readonly receipt: Receipt };
@@ -20,6 +22,7 @@ type Body = { readonly [Member in keyof Request]?: Request[Member] | undefined }
 const post = <Verb extends keyof Responses>(verb: Verb, body: Body, init?: RequestInit): Promise<Responses[Verb]> =>
   ask(`/rooms/assignments/${verb}`, body, init);
 
+/** Creates a class with this one homework, which students can join by its link. */
 export const create = (a: NewAssignment): Promise<Created> => post("create", a);
 export const about = (id: string, init?: RequestInit): Promise<About> => post("about", { id }, init);
 
@@ -38,9 +41,8 @@ export const handIn = (me: StudentKey, text: string, base: string, init?: Reques
 
 export const roster = (me: TeacherKey): Promise<Roster> => post("roster", me);
 export const read = (me: TeacherKey, student: string, late: boolean): Promise<Submission> => post("read", { ...me, student, late });
-export const change = (me: TeacherKey, to: Pick<Request, "due" | "deletes" | "locked">): Promise<Roster> =>
-  post("change", { ...me, ...to });
-export const relink = (me: TeacherKey, student: string): Promise<StudentKey> => post("relink", { ...me, student });
-export const remove = (me: TeacherKey, student: string): Promise<Roster> => post("remove", { ...me, student });
+export const changeDeadline = (me: TeacherKey, due: number): Promise<Roster> => post("change", { ...me, due });
+/** Only for a joinable assignment. All of the student's old keys stop working. */
+export const relink = (me: TeacherKey, student: string): Promise<Link> => post("relink", { ...me, student });
 export const archive = (me: TeacherKey): Promise<Blob> => ask("/rooms/assignments/archive", me, { read: (answer) => answer.blob() });
 export const deleteAssignment = (me: TeacherKey): Promise<unknown> => post("delete", me);

@@ -1,9 +1,9 @@
 // Opens what a teacher brings from another computer: a private link, a file with one, or a room's recovery file.
 
 import { roster } from "../../clients/class-client/api";
+import { classOfAssignment } from "../../clients/class-client/assignment-keys";
 import { privatePath, remember, type Membership } from "../../clients/class-client/keys";
 import { ClassDialog, field } from "../../assembly/class-ui/class-dialog";
-import { resultsPath } from "../assignments/teacher/keys";
 import { h, setText } from "../../base/dom/dom";
 import { recovered, takeOver } from "../../assembly/room/device-transfer";
 import type { Refusal } from "../../clients/room-client/model";
@@ -16,12 +16,9 @@ const fileBytesMax = 64 * 1024;
 
 /** Returns the link's class, or leaves the page. Rejects with a Refusal. */
 async function openLink(text: string): Promise<Membership | undefined> {
-  const [, kind, id, key] = teacherLink.exec(text) ?? [];
-  if (!id || !key) throw { code: "link", say: Words.noLink } satisfies Refusal;
-  if (kind === "assignments") {
-    location.assign(resultsPath(id, key));
-    return undefined;
-  }
+  const [, kind, linked, key] = teacherLink.exec(text) ?? [];
+  if (!linked || !key) throw { code: "link", say: Words.noLink } satisfies Refusal;
+  const id = kind === "assignments" ? await classOfAssignment(linked) : linked;
   // The server checks the key first, so a link that was cut short can't replace one that works.
   const { name, code } = await roster({ id, key });
   const teacher: Membership = { role: "teacher", id, key, name, code };

@@ -20,6 +20,5 @@ export const designWork = (name: string, start: string, host: DesignHost, draft:
     host.replace(text);
     return host.settled();
   },
-  clear: () => draft.set(undefined),
   onChange: (listener) => void host.onChange(listener),
 });

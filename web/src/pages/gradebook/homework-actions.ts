@@ -1,11 +1,13 @@
 // The controls in an assignment's heading: releasing its grades, and the dialog that manages it.
 
-import { deleteAssignment, type Roster } from "../assignments/api";
-import { archiveButton, deadlineForm } from "../assignments/teacher/settings";
+import { deleteAssignment } from "../assignments/api";
+import { studentsLink } from "../assignments/teacher/links";
+import { archiveButton, deadlineForm, help } from "../assignments/teacher/settings";
 import { ClassDialog } from "../../assembly/class-ui/class-dialog";
+import { siteAddress } from "../../clients/class-client/site-address";
 import { h, setAttr, setText } from "../../base/dom/dom";
 import { drawSign, icon } from "../../drawing/draw/icon";
-import { confirmed } from "../results/detail";
+import { confirmed, later } from "../results/detail";
 import { showDialog } from "../../assembly/room/title-row";
 import { Words as Assign } from "../../base/words/assign";
 import * as Say from "../../base/words/gradebook";
@@ -27,6 +29,7 @@ export class HomeworkActions {
 
   constructor(
     private readonly record: HomeworkRecord, private readonly refresh: () => Promise<void>, private readonly namesHidden: () => boolean,
+    private readonly deleted: () => Promise<void>,
   ) {
     setAttr(this.#more, "aria-label", Say.about(Assign.manage, record.homework.title));
   }
@@ -74,21 +77,15 @@ export class HomeworkActions {
   #manage(): void {
     const { key, roster } = this.record;
     if (!roster) return;
-    const managed = {
-      key,
-      now: roster,
-      set(next: Roster): void {
-        this.now = next;
-      },
-    };
     const remove = async (): Promise<void> => {
       await deleteAssignment(key);
       dialog.close();
-      await this.refresh();
+      await this.deleted();
     };
     const dialog = showDialog(roster.title, h("div", { class: "ql-assign-settings" },
-      deadlineForm(managed, () => void this.refresh()),
-      archiveButton(managed),
-      confirmed(Assign.deleteAssignment, Assign.deleteAssignmentQuestion, remove)));
+      roster.joinable && h("div", {}, later(siteAddress().then((site) => studentsLink(site, key.id))), help(Words.lockLink)),
+      deadlineForm(key, roster, () => void this.refresh()),
+      archiveButton(key, roster.title),
+      confirmed(Assign.deleteAssignment, roster.joinable ? Words.deleteJoinableQuestion : Assign.deleteAssignmentQuestion, remove)));
   }
 }

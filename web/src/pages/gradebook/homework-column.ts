@@ -1,10 +1,9 @@
 // An assignment in the gradebook: its ordinary column, with comments and the state of each release.
 
 import type { Roster } from "../assignments/api";
-import { changesOf, columnOf, handedIn, headlineOf, type HandedIn } from "../assignments/teacher/column";
+import { changesOf, columnOf, damagedCount, handedIn, headlineOf, type HandedIn } from "../assignments/teacher/column";
 import { dateValue } from "../assignments/teacher/deadline";
 import { kindOf } from "../assignments/teacher/kinds";
-import { damagedCount } from "../assignments/teacher/roster";
 import { submissionDetail } from "../assignments/teacher/submission";
 import { detail } from "../results/detail";
 import type { Cell, Column } from "../results/model";
@@ -74,17 +73,19 @@ export class HomeworkColumn {
     };
     const regraded = record.regrades().changed.length;
     const changes = regraded > 0 && !record.regradesSeen() ? Say.regradesFound(regraded) : changesOf(submitted);
+    const { lostStudents = 0 } = roster;
+    const losses = [damaged > 0 && Assign.damaged(damaged), lostStudents > 0 && Say.lostReceipts(lostStudents)].filter(Boolean).join(" ");
     return {
       column,
       regraded,
       releasable: standings.filter(needsRelease).length,
       headline: ungraded ? undefined : headlineOf(submitted),
       incomplete: ungraded ? Assign.incomplete(ungraded, title) : undefined,
-      problem: record.problem ?? (damaged ? Assign.damaged(damaged) : failure) ?? changes,
+      problem: record.problem ?? (losses || failure) ?? changes,
     };
   }
 
-  #cell(plain: Column, standing: Standing, past: boolean): Cell {
+  #cell(plain: Pick<Column, "headings" | "cell">, standing: Standing, past: boolean): Cell {
     const { student: { student, name }, comment, grade } = standing;
     const found = plain.cell(student), cell = typeof found === "string" ? this.#emptyCell(past) : found;
     return {

@@ -1,5 +1,6 @@
 // Puts the gradebook together: the results page, with a title row, join requests and the private link around it.
 
+import { adoptAssignmentKeys, classOfAssignment } from "../../clients/class-client/assignment-keys";
 import { classPath, membership, remember } from "../../clients/class-client/keys";
 import { privateLinkButtons } from "../../assembly/class-ui/private-link";
 import { JoinRequests } from "../../assembly/class-ui/requests";
@@ -53,7 +54,7 @@ class Gradebook {
     const { teacher, overview } = access, body = h("div", { class: "ql-results-page" });
     this.#term = new Term(teacher, overview, () => this.#updateSoon());
     this.#source = new ClassSource(this.#term, () => this.#results.namesHidden);
-    this.#results = new ResultsPage(body, [this.#source], [], numbering(teacher.id));
+    this.#results = new ResultsPage(body, this.#source, numbering(teacher.id));
     this.#groups = new ColumnGroups(this.#results.grid.element);
     this.#title = new TitleRow(this.#term, teacher);
     this.#requests = new JoinRequests(teacher, () => void this.#term.refresh());
@@ -68,9 +69,11 @@ class Gradebook {
     fill(root, this.#title.element, this.#flood.element, body);
   }
 
-  start(): void {
+  /** homework is the ID of an assignment whose column to show, or "". */
+  start(homework: string): void {
     void this.#term.open().then(() => this.#pollLater());
     this.#showView();
+    this.#results.grid.reveal(homework);
     addEventListener("hashchange", () => {
       const selectsView = !location.hash || fromFragment("meeting");
       if (!selectsView) return;
@@ -145,9 +148,18 @@ class Gradebook {
   }
 }
 
-export async function showGradebook(root: HTMLElement, id: string): Promise<void> {
+/** The page's address names either a class or one of its assignments, and the other ID is "". */
+export async function showGradebook(root: HTMLElement, id: string, homework: string): Promise<void> {
   // Pasting the private link into this tab changes only the fragment.
   addEventListener("hashchange", () => fromFragment("teacher") && location.reload());
-  const access = await openClass(id).catch((why: unknown) => showRefusal(root, id, why));
-  if (access) new Gradebook(root, access).start();
+  let access: Access;
+  try {
+    if (homework) id = await classOfAssignment(homework);
+    if (!membership("teacher", id)) await adoptAssignmentKeys();
+    access = await openClass(id);
+  } catch (why) {
+    return showRefusal(root, id, why);
+  }
+  if (homework) history.replaceState(history.state, "", classPath("teacher", id));
+  new Gradebook(root, access).start(homework);
 }

@@ -44,7 +44,7 @@ function joiningSwitch(term: Term): HTMLElement {
 }
 
 /** Removes the class's key and cached grades from this browser. */
-async function signOut(term: Term): Promise<void> {
+export async function signOut(term: Term): Promise<void> {
   term.close();
   await Promise.all(term.overview.homework.map(({ id }) => forgetGrades(id)));
   forgetClass("teacher", term.teacher.id);

@@ -10,6 +10,7 @@ import { HomeworkColumn, type HomeworkSummary } from "./homework-column";
 import type { HomeworkRecord } from "./homework-record";
 import { answerColumns, answersLink, meetingTitle, totalColumn } from "./meeting-columns";
 import type { MeetingRecord } from "./meeting-record";
+import { signOut } from "./settings";
 import { studentControls } from "./student-controls";
 import type { Term } from "./term";
 
@@ -85,9 +86,17 @@ export class ClassSource implements Source {
     return { ...totalColumn(record), actions };
   }
 
+  /** A class that was made for one assignment goes with it. */
+  async #homeworkDeleted(): Promise<void> {
+    await this.term.refresh();
+    if (this.term.refusal?.code === "gone") await signOut(this.term);
+  }
+
   #summarize(record: HomeworkRecord): HomeworkSummary {
-    const view = this.#homework.get(record) ??
-      { column: new HomeworkColumn(record), actions: new HomeworkActions(record, () => this.term.refresh(), this.namesHidden) };
+    const view = this.#homework.get(record) ?? {
+      column: new HomeworkColumn(record),
+      actions: new HomeworkActions(record, () => this.term.refresh(), this.namesHidden, () => this.#homeworkDeleted()),
+    };
     this.#homework.set(record, view);
     const past = record.homework.due < this.term.overview.now, summary = view.column.summary(past);
     view.actions.update(summary.releasable, summary.regraded, past);

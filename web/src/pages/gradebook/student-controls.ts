@@ -1,9 +1,11 @@
-// The panel that a name opens: rename, merge, undo a merge, delete, and undo joins.
+// The panel that a name opens: rename, merge, undo a merge, reconnect, delete, and undo joins.
 
+import { relink } from "../assignments/api";
 import { help, report } from "../assignments/teacher/settings";
 import * as api from "../../clients/class-client/api";
 import type { Row, Student } from "../../clients/class-client/model";
-import { h, newId } from "../../base/dom/dom";
+import { privateLinkButtons } from "../../assembly/class-ui/private-link";
+import { fill, h, newId } from "../../base/dom/dom";
 import { confirmed, part } from "../results/detail";
 import * as Say from "../../base/words/gradebook";
 import { Words } from "../../base/words/gradebook";
@@ -36,6 +38,18 @@ function mergedRow(term: Term, row: Row): HTMLElement {
     status);
 }
 
+/** A student who came by an assignment's link may never have seen the class code, and gets a new link instead. */
+function reconnection({ homework, overview: { id, name, code } }: Term, student: Student): HTMLElement {
+  const joinable = homework.find(({ roster }) => roster?.joinable);
+  if (!joinable) return h("div", {}, help(Say.reconnect(student.name, code)));
+  const link = h("div", { class: "ql-new-link", role: "status" });
+  const renew = async (): Promise<void> => {
+    const { key } = await relink(joinable.key, student.student);
+    fill(link, help(Words.sendNewLink), privateLinkButtons({ role: "student", id, key, name, code }));
+  };
+  return h("div", {}, confirmed(Words.newLink, Say.newLinkQuestion(student.name), renew), link);
+}
+
 export function studentControls(term: Term, row: Student): HTMLElement {
   const { student, name, merged = [] } = row;
   const rename = (to: string): Promise<void> => api.rename(term.teacher, student, to).then(() => term.refresh());
@@ -44,6 +58,7 @@ export function studentControls(term: Term, row: Student): HTMLElement {
     fieldForm(Words.name, h("input", { value: name, dir: "auto", autocomplete: "off" }), Words.rename, rename),
     mergeForm(term, student),
     merged.length > 0 && part(Words.mergedRows, "", ...merged.map((other) => mergedRow(term, other))),
+    reconnection(term, row),
     confirmed(Words.deleteStudent, Say.deleteStudentQuestion(name), remove),
     undoJoinsButton(term, row));
 }

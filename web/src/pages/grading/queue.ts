@@ -45,15 +45,6 @@ export type Status =
   /** Not graded, through no fault of the submission. It is retried. reason is for the teacher. */
   | { readonly state: "failed"; readonly reason: string };
 
-/** It counts submissions, not distinct texts. */
-export interface Progress {
-  readonly graded: number;
-  readonly total: number;
-  /** Something is waiting or being graded, and grading isn't canceled. */
-  readonly running: boolean;
-  readonly canceled: boolean;
-}
-
 /** One distinct text. */
 interface Entry {
   copies: Submitted[];
@@ -156,17 +147,10 @@ export class GradingQueue {
     return this.#entries.get(sha256)?.status ?? { state: "waiting" };
   }
 
-  get progress(): Progress {
-    const count = { waiting: 0, grading: 0, graded: 0, failed: 0 };
-    for (const { status, copies } of this.#entries.values()) count[status.state] += copies.length;
-    const { graded, failed } = count, left = count.waiting + count.grading;
-    return { graded, total: graded + failed + left, running: left > 0 && !this.#canceled, canceled: this.#canceled };
-  }
-
-  /** Stops all work until resume. Finished grades stay. */
+  /** Stops all work. Finished grades stay. */
   cancel(): void {
     this.#canceled = true;
-    this.#stopRetryTimer();
+    clearTimeout(this.#retryTimer);
     for (const entry of this.#entries.values()) {
       entry.attempt?.abort();
       entry.attempt = undefined;
@@ -175,17 +159,9 @@ export class GradingQueue {
     this.changed();
   }
 
-  /** Continues after cancel, and retries failures at once. */
-  resume(): void {
-    this.#canceled = false;
-    this.#stopRetryTimer();
-    this.#start("waiting", "failed");
-    this.changed();
-  }
-
-  #start(...states: Status["state"][]): void {
+  #start(state: Status["state"]): void {
     if (this.#canceled) return;
-    for (const [sha256, entry] of this.#entries) if (!entry.attempt && states.includes(entry.status.state)) void this.#attempt(sha256, entry);
+    for (const [sha256, entry] of this.#entries) if (!entry.attempt && entry.status.state === state) void this.#attempt(sha256, entry);
   }
 
   async #attempt(sha256: string, entry: Entry): Promise<void> {
@@ -251,10 +227,5 @@ export class GradingQueue {
       this.#start("failed");
     }, this.#retryMs);
     this.#retryMs = Math.min(2 * this.#retryMs, retryMs[1]);
-  }
-
-  #stopRetryTimer(): void {
-    clearTimeout(this.#retryTimer);
-    [this.#retryTimer, this.#retryMs] = [undefined, retryMs[0]];
   }
 }

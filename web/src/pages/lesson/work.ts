@@ -44,11 +44,6 @@ class LessonWork implements Work {
     if (this.text() !== before && [...notes].every(([name, value]) => stored[name] === value)) location.reload();
   }
 
-  clear(): void {
-    this.notes.forget();
-    this.#showWritten(() => undefined);
-  }
-
   onChange(listener: () => void): void {
     this.notes.changed = () => !this.#loading && listener();
   }

@@ -18,7 +18,7 @@ function hash(text: string): string {
 
 const shuffled = <T>(all: readonly T[]): T[] => all.map((item) => ({ item, at: Math.random() })).sort((a, b) => a.at - b.at).map(({ item }) => item);
 
-/** The numbering of a room or assignment, which this browser remembers. Students who arrive later get the next numbers. */
+/** The numbering of a room or class, which this browser remembers. Students who arrive later get the next numbers. */
 export function numbering(id: string): Numbering {
   const stored = new Stored<Order>(id, "aliases"), known = new Map<string, number>();
   return (keys) => {

@@ -34,10 +34,10 @@ function field(value: string | number | undefined, dates: ReadonlySet<string>): 
 /** Missing work is blank. Excel needs the byte order mark to recognize UTF-8. */
 export function csvOf({ rows, columns }: Table): string {
   const dates = dateWords(), lines = [
-    [Words.name, ...columns.flatMap(({ column }) => column.headings)],
+    [Words.name, ...columns.flatMap((column) => column.headings)],
     ...rows.map((row) => [row.shown, ...columns.flatMap((column) => {
       const cell = cellOf(row, column);
-      return column.column.headings.map((_, i) => (typeof cell === "string" ? undefined : cell.values[i]));
+      return column.headings.map((_, i) => (typeof cell === "string" ? undefined : cell.values[i]));
     })]),
   ];
   return `\ufeff${lines.map((line) => `${line.map((value) => field(value, dates)).join(",")}\r\n`).join("")}`;

@@ -96,8 +96,8 @@ export class Grid {
     this.element.style.setProperty("--columns", String(columns.length));
     const corner = this.#cell(this.#head, undefined, "");
     setText(corner.element, Say.students(rows.length));
-    for (const { id, column } of columns) {
-      const drawn = this.#cell(this.#head, undefined, id), look = [column.kind, column.title, column.summary, column.share].join("\n");
+    for (const column of columns) {
+      const drawn = this.#cell(this.#head, undefined, column.id), look = [column.kind, column.title, column.summary, column.share].join("\n");
       if (drawn.look !== look) drawHeading(drawn.element, column);
       drawn.look = look;
     }
@@ -134,6 +134,11 @@ export class Grid {
     cell?.setAttribute("aria-selected", "true");
     cell?.scrollIntoView({ block: "nearest", inline: "nearest" });
     this.#selected = cell;
+  }
+
+  /** Scrolls to a column, if there is one with that ID. */
+  reveal(column: string): void {
+    if (column) this.#head.cells.get(column)?.element.scrollIntoView({ block: "nearest", inline: "nearest" });
   }
 
   focus(): void {

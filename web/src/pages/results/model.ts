@@ -1,4 +1,4 @@
-// What the results grid shows. A room and an assignment are each a source of students and columns.
+// What the results grid shows. A room and a class are each a source of students and columns.
 
 export interface Cell {
   /** "none" is for work that has no right answer, and "unknown" for work that isn't checked yet or can't be. */
@@ -30,32 +30,29 @@ export interface Column {
   /** "5 of 14 correct", and the share for its bar. */
   readonly summary: string;
   readonly share: number;
-  /** Replaces those two in a grid with that many rows, which may include other sources' students. */
-  forRows?(rows: number): Pick<Column, "summary" | "share">;
   /** Controls in its heading, in place of the bar. It is the same element after an update. */
   readonly actions?: HTMLElement;
   /** The column's headings in the CSV file. */
   readonly headings: readonly string[];
   /**
    * The student's work, or what to show in its place: "no answer", "not handed in". That is blank in the CSV file. name is one of the
-   * source's names, or "" for a student whom only another source has. projected: names are hidden, so the class may be looking.
+   * source's names. projected: names are hidden, so the class may be looking.
    */
   cell(name: string, projected?: boolean): Cell | string;
 }
 
 export interface Source {
-  /** The grid gives equal names from several sources one row. */
   readonly names: readonly string[];
-  /** If present, names are student IDs, which are compared exactly, and this has the name to show for each. */
+  /** If present, names are student IDs, and this has the name to show for each. */
   readonly labels?: ReadonlyMap<string, string>;
   readonly columns: readonly Column[];
-  /** The name of the room or assignment, for the title row. */
+  /** The name of the room or class, for the title row. */
   readonly title?: string | undefined;
   /** The most notable result, as a sentence that names no student. */
   readonly headline?: string | undefined;
   /** The URL that replays the headline's run. */
   readonly replay?: string | undefined;
-  /** Controls and status above the grid, such as a progress bar, without names. It is the same element after an update. */
+  /** Controls and status above the grid, without names. It is the same element after an update. */
   readonly controls?: HTMLElement;
   /** Why a CSV file would be incomplete now, as a sentence. */
   readonly incomplete?: string | undefined;
@@ -64,14 +61,4 @@ export interface Source {
   /** The open controls of a student are rebuilt when this changes. */
   studentRevision?(name: string): string;
   close(): void;
-}
-
-/** Opens a source, which calls changed after each update. It rejects with a Refusal. */
-export type Loader = (changed: () => void) => Promise<Source>;
-
-export interface Loaders {
-  /** Identifies the room or assignment, and outlasts a change of join code. */
-  readonly id: string;
-  /** The page is refused if the first one fails. Any other that fails is reported above the grid. */
-  readonly all: readonly Loader[];
 }

@@ -9,7 +9,7 @@ import { numbering } from "./aliases";
 import { csvOf } from "./csv";
 import { reasonOf } from "./detail";
 import { Grid, type Place } from "./grid";
-import type { Source, Loaders } from "./model";
+import type { Source } from "./model";
 import { Panel } from "./panel";
 import { tableOf, type Numbering, type Table } from "./rows";
 
@@ -37,28 +37,27 @@ function rememberHidden(hidden: boolean): void {
 
 export class ResultsPage {
   readonly #grid = new Grid((place) => this.#open(place));
-  readonly #panel = new Panel(() => this.#close());
+  readonly #panel: Panel;
   readonly #headline = h("span");
   readonly #replay = h("a", { target: "_blank", rel: "noopener" }, Words.replayIt);
   readonly #hide = h("input", { type: "checkbox", role: "switch", autocomplete: "off", change: () => this.#toggleNames() });
   readonly #download = h("button", { type: "button", class: "ql-b", "aria-describedby": "results-aliases", click: () => this.#save(false) }, drawSign(downloadSign), Words.download);
   readonly #aliasNote = h("small", { id: "results-aliases" });
   readonly #warning = h("div", { class: "ql-results-warning", role: "alert" });
-  readonly #controls = h("div", { class: "ql-results-controls" });
   readonly #hint = h("p", { class: "ql-results-hint" });
   readonly #plainTitle = document.title;
   #table: Table = { rows: [], columns: [] };
   #place: Place | undefined;
 
-  /** missing has a sentence for each source that could not be opened. */
-  constructor(private readonly root: HTMLElement, private readonly sources: readonly Source[], private readonly missing: readonly string[], private readonly numbers: Numbering) {
+  constructor(private readonly root: HTMLElement, private readonly source: Source, private readonly numbers: Numbering) {
+    this.#panel = new Panel(source, () => this.#close());
     this.#hide.checked = namesHidden();
     fill(root,
       h("div", { class: "ql-results-main" },
         h("div", { class: "ql-results-bar" },
           h("p", {}, this.#headline, " ", this.#replay),
           h("div", {}, h("label", { class: "ql-switch" }, this.#hide, Words.hideNames), this.#download, this.#aliasNote)),
-        this.#warning, ...missing.map((why) => h("p", { class: "ql-results-warning" }, why)), this.#controls, this.#grid.element, this.#hint),
+        this.#warning, source.controls && h("div", { class: "ql-results-controls" }, source.controls), this.#grid.element, this.#hint),
       this.#panel.element);
     root.addEventListener("keydown", (e) => {
       if (e.key === "Escape" && this.#place && !(e.target as Element).closest("dialog")) this.#close();
@@ -84,19 +83,18 @@ export class ResultsPage {
   }
 
   update(): void {
-    const { sources } = this, hidden = this.#hide.checked, notable = sources.find((s) => s.headline), title = sources[0]?.title ?? "";
-    const table = (this.#table = tableOf(sources, hidden ? this.numbers : undefined));
+    const { source } = this, { headline = "", title = "" } = source, hidden = this.#hide.checked, replay = headline ? source.replay : undefined;
+    const table = (this.#table = tableOf(source, hidden ? this.numbers : undefined));
     this.root.toggleAttribute("data-names-hidden", hidden);
     const titleRow = document.getElementById("results-title");
     if (titleRow) setText(titleRow, title);
     document.title = title ? Say.documentTitle(title, this.#plainTitle) : this.#plainTitle;
-    setText(this.#headline, notable?.headline ?? "");
-    setAttr(this.#replay, "href", notable?.replay);
-    this.#replay.hidden = !notable?.replay;
+    setText(this.#headline, headline);
+    setAttr(this.#replay, "href", replay);
+    this.#replay.hidden = !replay;
     setText(this.#aliasNote, hidden ? Words.aliasesInFile : "");
     setText(this.#hint, table.rows.length ? (table.columns.length ? Words.hint : Words.noColumns) : Words.noStudents);
-    for (const { controls } of sources) if (controls && !controls.parentNode) this.#controls.append(controls);
-    if (!this.#incomplete()) this.#dismissWarning();
+    if (!source.incomplete) this.#dismissWarning();
     this.#grid.update(table);
     this.#showPanel();
   }
@@ -127,10 +125,6 @@ export class ResultsPage {
     this.#grid.focus();
   }
 
-  #incomplete(): string {
-    return [...this.sources.flatMap((s) => s.incomplete ?? []), ...this.missing].join(" ");
-  }
-
   #dismissWarning(): void {
     if (this.#warning.contains(document.activeElement)) this.#download.focus();
     fill(this.#warning);
@@ -138,7 +132,7 @@ export class ResultsPage {
 
   #save(anyway: boolean): void {
     this.update();
-    const why = this.#incomplete();
+    const why = this.source.incomplete;
     if (why && !anyway) {
       fill(this.#warning, h("p", {}, Say.incomplete(why)),
         h("button", { type: "button", class: "ql-b", click: () => this.#save(true) }, Words.downloadAnyway),
@@ -146,12 +140,17 @@ export class ResultsPage {
       return;
     }
     this.#dismissWarning();
-    download(fileName([this.sources[0]?.title ?? "", "results"], "csv"), new Blob([csvOf(this.#table)], { type: "text/csv;charset=utf-8" }));
+    download(fileName([this.source.title ?? "", "results"], "csv"), new Blob([csvOf(this.#table)], { type: "text/csv;charset=utf-8" }));
   }
 }
 
-/** Opens the sources and shows them in root, or shows why the first one was refused. */
-export async function showResults(root: HTMLElement, { id, all }: Loaders): Promise<void> {
+export function showRefusal(root: HTMLElement, why: unknown): void {
+  const message = root.querySelector(".ql-results-message");
+  if (message) setText(message, reasonOf(why, Words.failed));
+}
+
+/** Opens a room's source, which calls changed after each update, and shows it in root. Rejects with a Refusal. */
+export async function showResults(root: HTMLElement, room: string, open: (changed: () => void) => Promise<Source>): Promise<void> {
   let page: ResultsPage | undefined, pending = false;
   const changed = (): void => {
     if (pending) return;
@@ -161,15 +160,6 @@ export async function showResults(root: HTMLElement, { id, all }: Loaders): Prom
       page?.update();
     }, updateDelay);
   };
-  const opened = await Promise.allSettled(all.map((load) => load(changed))), [first] = opened;
-  const sources = opened.flatMap((o) => (o.status === "fulfilled" ? [o.value] : []));
-  if (first?.status !== "fulfilled") {
-    for (const source of sources) source.close();
-    const message = root.querySelector(".ql-results-message");
-    if (message) setText(message, reasonOf(first?.reason, Words.failed));
-    return;
-  }
-  const missing = opened.flatMap((o) => (o.status === "rejected" ? [Say.missingSource(reasonOf(o.reason, Words.failed))] : []));
-  page = new ResultsPage(root, sources, missing, numbering(id));
+  page = new ResultsPage(root, await open(changed), numbering(room));
   page.update();
 }

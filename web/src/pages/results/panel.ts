@@ -5,7 +5,8 @@ import { icon } from "../../drawing/draw/icon";
 import { Words } from "../../base/words/results";
 import { detail, part } from "./detail";
 import type { Place } from "./grid";
-import { cellOf, lookOf, type GridColumn, type Row, type Table } from "./rows";
+import type { Column, Source } from "./model";
+import { cellOf, lookOf, type Row, type Table } from "./rows";
 
 interface Contents {
   /** The contents are rebuilt only if this changes. */
@@ -14,26 +15,23 @@ interface Contents {
   build(): HTMLElement;
 }
 
-function studentContents(row: Row): Contents {
+function studentContents(source: Source, { key, shown }: Row): Contents {
   return {
-    version: JSON.stringify([row.shown, ...[...row.names].map(([source, name]) => [name, source.studentRevision?.(name)])]),
-    build() {
-      const controls = [...row.names].flatMap(([source, name]) => source.studentControls(name, row.shown) ?? []);
-      return detail(Words.student, row.shown, [], ...(controls.length ? controls : [part("", "", h("p", {}, Words.noControls))]));
-    },
+    version: JSON.stringify([shown, key, source.studentRevision?.(key)]),
+    build: () => detail(Words.student, shown, [], source.studentControls(key, shown) ?? part("", "", h("p", {}, Words.noControls))),
   };
 }
 
-function cellContents(row: Row, column: GridColumn): Contents {
-  const cell = cellOf(row, column), { kind, title } = column.column;
+function cellContents(row: Row, column: Column): Contents {
+  const cell = cellOf(row, column), { kind, title } = column;
   if (typeof cell === "string") return { version: JSON.stringify([row.shown, cell]), build: () => detail(kind, `${row.shown}: ${cell}`, [title]) };
   return { version: JSON.stringify([row.shown, lookOf(cell), cell.values, cell.revision]), editor: cell.editor?.(), build: () => cell.detail(row.shown) };
 }
 
-function contentsAt(table: Table, place: Place): Contents | undefined {
+function contentsAt(source: Source, table: Table, place: Place): Contents | undefined {
   const row = table.rows.find(({ key }) => key === place.row), column = table.columns.find(({ id }) => id === place.column);
   if (!row) return undefined;
-  return place.column ? column && cellContents(row, column) : studentContents(row);
+  return place.column ? column && cellContents(row, column) : studentContents(source, row);
 }
 
 export class Panel {
@@ -42,13 +40,13 @@ export class Panel {
   #version = "";
   #editor: HTMLElement | undefined;
 
-  constructor(close: () => void) {
+  constructor(private readonly source: Source, close: () => void) {
     this.element.append(h("button", { type: "button", class: "ql-b quiet", "aria-label": Words.close, click: close }, icon("no")), this.#body);
   }
 
   /** Shows what is at a place, or hides the panel if there is nothing. Returns whether the panel is open. */
   show(table: Table, place: Place | undefined): boolean {
-    const contents = place && contentsAt(table, place), version = contents ? JSON.stringify([place, contents.version]) : "";
+    const contents = place && contentsAt(this.source, table, place), version = contents ? JSON.stringify([place, contents.version]) : "";
     this.element.hidden = !contents;
     if (version !== this.#version) {
       const focused = this.#body.contains(document.activeElement), index = this.#controls().findIndex((e) => e === document.activeElement);

@@ -48,7 +48,7 @@ async function showSubmission({ id, work, grade, gradedAttempt }: Graded, key: s
   const body = h("div", {}, h("p", { role: "status" }, Words.loading));
   showDialog(wordsFor(work).submission, body).classList.add("ql-student-dialog", "ql-own-submission");
   try {
-    const { text = "" } = await own({ id, key, student: "" }, gradedAttempt);
+    const { text = "" } = await own({ id, key }, gradedAttempt);
     fill(body, sha256(text) === grade.sha256 ? h("pre", { class: "ql-code", tabindex: 0 }, text) : h("p", {}, Words.superseded));
   } catch (e) {
     fill(body, h("p", { class: "fault", role: "alert" }, (e as Refusal).say));

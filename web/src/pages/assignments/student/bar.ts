@@ -5,7 +5,7 @@ import * as Say from "../../../base/words/hand-in";
 import { Words } from "../../../base/words/hand-in";
 import type { Dialog } from "./dialog";
 import type { Session } from "./session";
-import { status, warning } from "./status";
+import { needsName, status, warning } from "./status";
 import { classHome } from "./views";
 
 export class Bar {
@@ -14,7 +14,6 @@ export class Bar {
   readonly #warning = h("span", { class: "doubt" });
   readonly #due = h("span");
   readonly #name = h("span", { class: "name" });
-  readonly #notYou = h("button", { type: "button", class: "ql-b quiet wide", click: () => this.dialog.open("signOut") }, Words.notYou);
   readonly #link = h("button", { type: "button", class: "ql-b quiet wide", click: () => this.dialog.open("link") }, Words.otherDevice);
   readonly #home = h("a", { class: "ql-b quiet" }, Words.yourClass);
   readonly #details = h("button", { type: "button", class: "ql-b quiet", click: () => this.dialog.open("details") }, Words.details);
@@ -24,7 +23,7 @@ export class Bar {
   constructor(private readonly session: Session, private readonly dialog: Dialog) {
     this.#elsewhere = h("a", { class: "ql-b", href: `/assignments/${session.id}` }, Words.openAssignment);
     this.element = h("section", { class: "ql-hand-in", "aria-label": Words.assignment },
-      h("div", {}, this.#status, h("p", {}, this.#warning, this.#due, this.#name)), this.#notYou, this.#link, this.#home, this.#details, this.#handIn, this.#elsewhere);
+      h("div", {}, this.#status, h("p", {}, this.#warning, this.#due, this.#name)), this.#link, this.#home, this.#details, this.#handIn, this.#elsewhere);
   }
 
   render(): void {
@@ -38,8 +37,7 @@ export class Bar {
     const course = about?.course;
     setAttr(this.#home, "href", course && classHome(course));
     this.#home.hidden = !session.classKey;
-    this.#link.hidden = closed !== undefined || course !== undefined;
-    this.#notYou.hidden = !me || this.#link.hidden;
+    this.#link.hidden = closed !== undefined || !needsName(session);
     this.#handIn.hidden = closed !== undefined;
     this.#details.hidden = closed === "elsewhere" || (closed === "gone" && !me && session.earlier.length === 0);
     this.#elsewhere.hidden = closed !== "elsewhere";

@@ -11,9 +11,6 @@ export class Dialog implements Context {
   name: string;
   failure = "";
   busy = false;
-  linkOwner: string | undefined;
-  /** Called when the student closes the dialog. */
-  closed: () => void = () => undefined;
 
   readonly #element = h("dialog", { class: "ql-menu ql-hand-in-dialog", "aria-labelledby": "hand-in-heading", close: () => this.#onClose() });
   /** The latest view. Only the element knows whether it is still open: Escape closes it at once, and the close event comes later. */
@@ -21,7 +18,7 @@ export class Dialog implements Context {
   /** A copy of the content as it was built. */
   #drawn: Node | undefined;
 
-  constructor(readonly session: Session, readonly signOut: Context["signOut"]) {
+  constructor(readonly session: Session) {
     this.name = session.joiningAs ?? nickname.kept;
     document.body.append(this.#element);
   }
@@ -31,7 +28,7 @@ export class Dialog implements Context {
     if (view === "handIn" && !session.delivering) session.stopTrying();
     // The teacher may have moved the deadline.
     if ((view === "handIn" || view === "details") && !session.delivering && !session.problem) void session.refresh();
-    if (view === "link" || view === "signOut") void session.saveDraft();
+    if (view === "link") void session.saveDraft();
     this.#show(view, failure);
   }
 
@@ -53,7 +50,6 @@ export class Dialog implements Context {
   #onClose(): void {
     if (this.#element.open) return;
     this.#element.replaceChildren();
-    this.closed();
   }
 
   run(action: () => Promise<unknown>): void {

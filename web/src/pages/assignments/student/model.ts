@@ -14,8 +14,6 @@ export interface Work {
   review?(): HTMLElement;
   /** Replaces the work, in the page and in the browser's storage. It may reload the page. */
   load(text: string): void | Promise<void>;
-  /** Removes the work from the browser's storage, for the next student. The bar then reloads the page. */
-  clear(): void | Promise<void>;
   /** Calls listener whenever the text may have changed. */
   onChange(listener: () => void): void;
 }

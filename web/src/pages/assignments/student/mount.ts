@@ -1,7 +1,7 @@
 // Starts the Hand in bar, and connects its session to the browser: storage, other tabs, private links and leaving the page.
 
 import css from "../../../../styles/hand-in.css";
-import { membership } from "../../../clients/class-client/keys";
+import { membership, privatePath, remember } from "../../../clients/class-client/keys";
 import { newKey } from "../../../clients/class-client/new-key";
 import { LazyStyles } from "../../../base/dom/lazy-styles";
 import type { Refusal } from "../../../clients/room-client/model";
@@ -29,6 +29,8 @@ const environment = (id: string, work: Work): Environment => ({
   },
   newKey,
   classKey: (course) => membership("student", course)?.key,
+  // The class page fills in the class's own name and its code.
+  keepClassKey: ({ course = "", title }, key) => void remember({ name: title, code: "", ...membership("student", course), role: "student", id: course, key }),
   rescue: (text) => downloadWork(work.name, text),
 });
 
@@ -46,21 +48,19 @@ function restart(): void {
 async function followLink(session: Session, dialog: Dialog, reported = false): Promise<void> {
   const link = pendingLink();
   if (link === undefined) return session.refresh();
-  const [student = "", key = ""] = link.split(".");
+  const [, key = ""] = link.split(".");
   // Opening the link may reload the page, which must not open it again.
   dropLink();
-  const keepLink = (): void => history.replaceState({ student: link }, "");
   try {
-    dialog.linkOwner = await session.openLink({ id: session.id, student, key });
-    if (dialog.linkOwner !== undefined) {
-      keepLink();
-      dialog.open("signOut");
-    } else if (reported) dialog.close();
+    const opened = await session.openLink({ id: session.id, key });
+    // The class page asks whether to sign the other student out.
+    if (!opened) location.replace(privatePath("student", { id: session.about?.course ?? "", key }));
+    else if (reported) dialog.close();
   } catch (e) {
     const why = e as Refusal, temporary = why.code === "down" || why.code === "rate";
     if (!temporary || !reported) dialog.open("linkFailed", why.code === "pass" || why.code === "malformed" ? Words.badLink : explain(why));
     if (!temporary) return session.refresh();
-    keepLink();
+    history.replaceState({ student: link }, "");
     setTimeout(() => void followLink(session, dialog, true), linkRetryMs);
   }
 }
@@ -73,7 +73,7 @@ function listen(session: Session, store: Environment["store"]): void {
   // Another tab, or a later page in this one, may have signed in or out.
   const followStudent = (): void => {
     const stored = store.read().me;
-    if (!session.remembered || (stored?.student === session.key?.student && stored?.key === session.key?.key)) return;
+    if (!session.remembered || stored?.key === session.key?.key) return;
     session.end();
     restart();
   };
@@ -83,7 +83,7 @@ function listen(session: Session, store: Environment["store"]): void {
 
 export async function mount(id: string, work: Work): Promise<void> {
   const env = environment(id, work), session = new Session(id, work, env);
-  const dialog = new Dialog(session, (what) => session.signOut(what).then(restart)), bar = new Bar(session, dialog);
+  const dialog = new Dialog(session), bar = new Bar(session, dialog);
   let asked: string | undefined, failed = false, remembered = false;
   session.changed = () => {
     const { conflict, attempt, closed } = session, refused = attempt?.is === "refused";
@@ -96,11 +96,6 @@ export async function mount(id: string, work: Work): Promise<void> {
     remembered = session.about !== undefined;
     bar.render();
     dialog.render();
-  };
-  dialog.closed = () => {
-    if (dialog.linkOwner === undefined) return;
-    dialog.linkOwner = undefined;
-    dropLink();
   };
   styles.on(document.body);
   document.querySelector("main")?.before(bar.element);

@@ -32,6 +32,8 @@ export interface Environment {
   newKey(): string;
   /** This browser's student key for a class. */
   classKey(course: string): string | undefined;
+  /** Makes it this browser's student key for the assignment's class. */
+  keepClassKey(about: About, key: string): void;
   /** Gives the student a text that there is no room to store. */
   rescue(text: string): void;
 }
@@ -113,10 +115,18 @@ export class Session {
     return me && { id: this.id, student: me.student, key: me.key };
   }
 
-  /** For a class's homework: the student's key for that class. The server may not have accepted it yet. */
+  /** The student's key for the assignment's class. The server may not have accepted it yet. */
   get classKey(): string | undefined {
     const course = this.about?.course;
     return course && this.env.classKey(course);
+  }
+
+  /** Whether a student can join the class here, by name. Until the server has named the class, it is worth a try. */
+  get joinable(): boolean {
+    const { about } = this;
+    if (!about?.course) return true;
+    // A request that took effect can be repeated after the teacher has locked joining.
+    return Boolean(about.joinable) && (!about.locked || this.joiningAs !== undefined);
   }
 
   /** The name of a request to join that got no answer. */
@@ -129,7 +139,7 @@ export class Session {
   }
 
   get whyRevoked(): string {
-    if (this.about?.course) return Words.notAdmitted;
+    if (!this.joinable) return Words.notAdmitted;
     return this.#saved.recordLost ? Words.recordLost : Words.revoked;
   }
 
@@ -187,17 +197,19 @@ export class Session {
   }
 
   /**
-   * Continues as the student of a private link. If another student is signed in here, it changes nothing and returns the name on the
-   * link. Rejects with a Refusal.
+   * Continues as the student of a private link. If this browser has another student's key, it changes nothing and returns false.
+   * Rejects with a Refusal.
    */
-  openLink(link: StudentKey): Promise<string | undefined> {
+  openLink(link: StudentKey): Promise<boolean> {
     return this.#inTurn(async () => {
       const own = await this.#request((init) => this.env.api.own(link, undefined, init));
-      if (this.me && this.me.student !== link.student) return own.name;
+      this.#describe(own.about);
+      if (await this.#hasOtherStudent(own.student, link.key)) return false;
       this.#accept(own, link.key);
+      this.env.keepClassKey(own.about, link.key);
       await this.#reconcile(own, true);
       if (this.unsaved) this.#syncLater();
-      return undefined;
+      return true;
     });
   }
 
@@ -264,14 +276,6 @@ export class Session {
     this.changed();
   }
 
-  /** Removes the student from this browser. The session ends, so the page must be reloaded. */
-  async signOut(work: "clear" | "keep"): Promise<void> {
-    const { about, skew = 0 } = this.#saved;
-    this.end();
-    this.env.store.write((this.#saved = about ? { about, skew } : {}));
-    if (work === "clear") await this.work.clear();
-  }
-
   /** Stops sending and storing. */
   end(): void {
     this.#ended = true;
@@ -282,8 +286,8 @@ export class Session {
   // ---- requests
 
   async #deliver(text: string, name: string): Promise<Receipt> {
-    if (this.about?.course) await this.#useClassKey(true);
-    else if (!this.key && name) await this.#join(name, bytes(text) > textMax ? undefined : text);
+    if (!this.key && name) await this.#join(name, bytes(text) > textMax ? undefined : text);
+    else await this.#useClassKey(true);
     const { key } = this;
     if (!key) throw { code: "pass", say: this.whyRevoked } satisfies Refusal;
     const { receipt } = await this.#write(text, (base, init) => this.env.api.handIn(key, text, base, init));
@@ -293,10 +297,26 @@ export class Session {
   }
 
   async #join(name: string, text?: string): Promise<void> {
-    const { joining } = this.#saved, key = joining && folded(joining.name) === folded(name) ? joining.key : this.env.newKey();
+    const { joining, revoked, recordLost } = this.#saved;
+    // Only its own key gets a lost record back, with its work.
+    const lostKey = revoked && recordLost ? this.classKey : undefined;
+    const key = joining && folded(joining.name) === folded(name) ? joining.key : (lostKey ?? this.env.newKey());
     this.#save({ joining: { name, key } });
-    this.#accept(await this.#request((init) => this.env.api.join(this.id, name, key, init, text)), key);
+    const own = await this.#request((init) => this.env.api.join(this.id, name, key, init, text));
+    this.#accept(own, key);
+    this.env.keepClassKey(own.about, key);
     this.#agree("");
+  }
+
+  async #hasOtherStudent(student: string, linked: string): Promise<boolean> {
+    const key = this.classKey ?? this.key?.key;
+    if (!key || key === linked) return false;
+    try {
+      return (await this.#request((init) => this.env.api.own({ id: this.id, key }, undefined, init))).student !== student;
+    } catch (e) {
+      if ((e as Refusal).code === "pass") return false;
+      throw e;
+    }
   }
 
   /** Sends a text. If another device has written since this one last looked, it sets conflict and rejects. */
@@ -321,7 +341,7 @@ export class Session {
   }
 
   async #pull(writing = false): Promise<void> {
-    if (!this.key) this.#describe(await this.#request((init) => this.env.api.about(this.id, init)));
+    if (!this.key || !this.about?.course) this.#describe(await this.#request((init) => this.env.api.about(this.id, init)));
     const pulled = await this.#useClassKey(writing);
     const { key } = this;
     if (key && !pulled) {
@@ -337,7 +357,7 @@ export class Session {
   async #useClassKey(writing: boolean): Promise<boolean> {
     const key = this.classKey;
     if (!key || key === this.key?.key) return false;
-    const own = await this.#request((init) => this.env.api.own({ id: this.id, student: "", key }, undefined, init));
+    const own = await this.#request((init) => this.env.api.own({ id: this.id, key }, undefined, init));
     this.#accept(own, key);
     await this.#reconcile(own, true, writing);
     return true;
@@ -439,7 +459,10 @@ export class Session {
   }
 
   #describe(about: About): void {
+    // Earlier releases stored a key with its assignment only, and no class.
+    const assignmentKey = this.about?.course ? undefined : this.key?.key;
     this.#save({ about, skew: about.now - this.env.now() });
+    if (assignmentKey && !this.classKey) this.env.keepClassKey(about, assignmentKey);
     if (about.work !== this.work.name) this.closed = "elsewhere";
   }
 

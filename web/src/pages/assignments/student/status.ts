@@ -10,12 +10,17 @@ export interface Status {
   readonly tone: "" | "good" | "doubt" | "fault";
 }
 
-/** Whether this is a class's homework, and the browser has no key that the class accepts. */
-export function outsideClass({ about, me, classKey, problem, revoked }: Session): boolean {
-  if (!about?.course || me) return false;
+/** Whether the browser has no key that the class accepts. */
+function lacksKey({ me, classKey, problem, revoked }: Session): boolean {
   const refused = problem !== undefined && !isTemporary(problem);
-  return !classKey || revoked || refused;
+  return !me && (!classKey || revoked || refused);
 }
+
+/** Whether the student has to join with the class's code before they can hand in. */
+export const outsideClass = (session: Session): boolean => !session.joinable && lacksKey(session);
+
+/** Whether the student joins the class here, by giving a name. */
+export const needsName = (session: Session): boolean => session.joinable && lacksKey(session);
 
 export function status(session: Session): Status {
   const { attempt, closed } = session, last = lastSubmission(session.me);

@@ -1,16 +1,16 @@
 // The contents of the Hand in dialog.
 
-import { classPath } from "../../../clients/class-client/keys";
+import { classPath, privatePath } from "../../../clients/class-client/keys";
 import { h } from "../../../base/dom/dom";
 import * as Say from "../../../base/words/hand-in";
 import { Words } from "../../../base/words/hand-in";
-import type { Receipt, StudentKey } from "../api";
+import type { Receipt } from "../api";
 import { receiptCode } from "../receipt-code";
 import { downloadWork } from "./download";
 import { lastSubmission, type Conflict, type Session } from "./session";
-import { explain, outsideClass, status } from "./status";
+import { explain, needsName, outsideClass, status } from "./status";
 
-export type View = "handIn" | "link" | "conflict" | "details" | "signOut" | "linkFailed";
+export type View = "handIn" | "link" | "conflict" | "details" | "linkFailed";
 
 export interface Context {
   readonly session: Session;
@@ -19,13 +19,10 @@ export interface Context {
   /** Why the last action failed, or "". */
   failure: string;
   readonly busy: boolean;
-  /** The name on a private link that waits for the current student to sign out. */
-  readonly linkOwner: string | undefined;
   open(view: View, failure?: string): void;
   close(): void;
   /** Runs one action at a time, and shows its refusal. */
   run(action: () => Promise<unknown>): void;
-  signOut(work: "clear" | "keep"): Promise<void>;
 }
 
 type Child = HTMLElement | false | undefined | "";
@@ -40,14 +37,13 @@ const page = (title: string, ...children: Child[]): HTMLElement => h("div", {}, 
 const closeButton = (c: Context, label: string = Words.close): HTMLElement => button(label, () => c.close());
 const code = (c: Context, r: Receipt): string => receiptCode(c.session.me?.student ?? "", r);
 
-/** The student's class page. It has their private link and Sign out, so a class's homework offers neither. */
+/** The student's class page. It has their private link and Sign out. */
 export const classHome = (course: string): string => `${classPath("student", course)}?stay`;
 const linkTo = (href: string, label: string, look = ""): HTMLElement => h("a", { class: `ql-b ${look}`, href }, label);
 
 /** A form that asks for the student's name if it isn't known yet. */
 function form(c: Context, view: View, title: string, label: string, submit: (name: string) => void, ...children: Child[]): HTMLElement {
-  const { me, about, revoked } = c.session;
-  const asksName = !me && !about?.course;
+  const { about, revoked } = c.session, asksName = needsName(c.session);
   const field = h("input", { class: "ql-in", autocomplete: "name", required: true, autofocus: true, input: () => (c.name = field.value) });
   field.value = c.name;
   const submitted = (e: Event): void => {
@@ -66,7 +62,7 @@ function form(c: Context, view: View, title: string, label: string, submit: (nam
 
 function who(c: Context): Child {
   const { me, about } = c.session;
-  const notYou = about?.course ? linkTo(classHome(about.course), Words.notYou) : button(Words.notYou, () => c.open("signOut"));
+  const notYou = about?.course && linkTo(classHome(about.course), Words.notYou);
   return me && h("p", { class: "row" }, h("span", {}, Say.signedIn(me.name)), notYou);
 }
 
@@ -112,29 +108,30 @@ function handIn(c: Context): HTMLElement {
 
 function receipt(c: Context, r: Receipt): HTMLElement {
   const row = (term: string, value: string): HTMLElement[] => [h("dt", {}, term), h("dd", {}, value)];
-  const course = c.session.about?.course;
-  const next = course ? linkTo(classHome(course), Words.backToClass, "main") : button(Words.getLink, () => c.open("link"), "main");
+  const { about, remembered } = c.session;
+  // A student who came by the assignment's link has never seen the class page, and may not know the class's code.
+  const next = about?.joinable ? button(Words.getLink, () => c.open("link"), "main") : linkTo(classHome(about?.course ?? ""), Words.backToClass, "main");
   return page(Words.handedIn,
     h("p", {}, c.session.about?.title),
     h("dl", {}, ...row(Words.receiptName, c.session.me?.name ?? ""), ...row(Words.receiptTime, Say.exactly(r.at)),
       ...row(Words.receiptAttempt, Say.attempt(r.attempt, r.late)), ...row(Words.receiptCode, code(c, r))),
-    note(course ? Words.gradeOnClassPage : Words.gradedLater),
-    !course && (c.session.remembered ? note(Words.saveLink) : caution(Words.notRemembered)),
+    note(Words.gradeOnClassPage),
+    about?.joinable && (remembered ? note(Words.saveLink) : caution(Words.notRemembered)),
     buttons(next, closeButton(c)));
 }
 
-const privateLink = ({ id, student, key }: StudentKey): string => new URL(`/assignments/${id}#student=${student}.${key}`, location.href).href;
-
 function link(c: Context): HTMLElement {
-  const { session } = c, { key, problem, unsaved } = session;
-  if (session.about?.course) return details(c);
+  const { session } = c, { about, key, problem, unsaved } = session;
+  if (outsideClass(session)) return details(c);
   if (session.conflict) return conflict(c, session.conflict);
+  if (!key && !needsName(session)) return page(Words.loading, buttons(closeButton(c)));
   if (!key) return form(c, "link", Words.otherDevice, Words.getLink, (name) => c.run(() => session.join(name).then(() => session.saveDraft())), alert(c.failure));
   // share/copy-button.ts handles the button, also where there is no Clipboard API.
   const copy = h("button", { type: "button", class: "ql-b main", "data-copy": "hand-in-link" }, Words.copy);
   copy.dataset["copied"] = Words.copied;
+  const address = new URL(privatePath("student", { id: about?.course ?? "", key: key.key }), location.href).href;
   const draft = unsaved ? Words.savingDraft : session.work.untouched() || session.work.borrowed?.() ? Words.noDraft : Words.draftSaved;
-  return page(Words.privateLink, h("p", {}, Words.linkNote), h("code", { id: "hand-in-link" }, privateLink(key)),
+  return page(Words.privateLink, h("p", {}, Words.linkNote), h("code", { id: "hand-in-link" }, address),
     unsaved && problem ? alert(Say.draftFailed(explain(problem))) : h("p", { class: "dim", role: "status" }, draft),
     buttons(copy, closeButton(c)));
 }
@@ -170,23 +167,11 @@ function details(c: Context): HTMLElement {
     receipts.length + earlier.length > 0 && note(Words.restoreNote),
     alert(c.failure || (session.problem && !closed ? explain(session.problem) : "")),
     !closed && note(Say.privacy(about?.deletes)),
-    buttons(!closed && !about?.course && button(Words.otherDevice, () => c.open("link")), closeButton(c)));
-}
-
-function signOut(c: Context): HTMLElement {
-  const { session, linkOwner } = c, { me, unsaved } = session;
-  if (!me) return details(c);
-  return page(Say.signOutTitle(me.name),
-    linkOwner !== undefined && caution(Say.switchTo(linkOwner)),
-    h("p", {}, Say.signOutNote(me.name)),
-    unsaved && caution(Words.signOutUnsaved),
-    buttons(linkOwner === undefined && !session.closed && button(Words.getLink, () => c.open("link")), downloadButton(c)),
-    note(Words.keepWorkNote),
-    buttons(button(Words.signOutClear, () => c.run(() => c.signOut("clear")), "main"), button(Words.signOutKeep, () => c.run(() => c.signOut("keep"))), closeButton(c, Words.cancel)));
+    buttons(!closed && session.joinable && button(Words.otherDevice, () => c.open("link")), closeButton(c)));
 }
 
 export const views: Readonly<Record<View, (c: Context) => HTMLElement>> = {
-  handIn, link, details, signOut,
+  handIn, link, details,
   conflict: (c) => (c.session.conflict ? conflict(c, c.session.conflict, "", () => c.close()) : details(c)),
   linkFailed: (c) => page(Words.linkFailed, alert(c.failure), note(Words.draftIntact), buttons(closeButton(c))),
 };

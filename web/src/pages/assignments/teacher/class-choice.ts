@@ -1,4 +1,4 @@
-// The form's choice between one of this browser's classes and a standalone assignment.
+// The form's choice between one of this browser's classes and a new one.
 
 import { memberships, type Membership } from "../../../clients/class-client/keys";
 import { h } from "../../../base/dom/dom";
@@ -11,16 +11,14 @@ export function offerClasses(form: HTMLFormElement): () => Membership | undefine
   const named = classes.find((c) => c.id === wanted);
   const unknown = wanted !== null && !named;
   if (unknown) form.prepend(h("p", { class: "doubt" }, Words.notTaught));
-  // An assignment that belongs to a room's results is standalone.
-  const forRoom = Boolean(form.dataset["class"]) && !named;
-  if (classes.length === 0 || forRoom) return () => undefined;
+  if (classes.length === 0) return () => undefined;
 
   // Homework reaches the students at once, so the form doesn't guess between classes.
   const preset = wanted === null && classes.length === 1 ? classes[0] : named;
   const select = h("select", { class: "ql-in", id: "assign-course", required: true },
     !preset && h("option", { value: "" }, Words.choose),
     ...classes.map((c) => h("option", { value: c.id, selected: c === preset }, c.name)),
-    h("option", { value: "-" }, Words.standalone));
+    h("option", { value: "-" }, Words.newClass));
   const note = h("small", {}, Words.reachesStudents);
   const chosen = (): Membership | undefined => classes.find((c) => c.id === select.value);
   const describe = (): void => {

@@ -22,6 +22,9 @@ export interface HandedIn {
   readonly late: Version | undefined;
 }
 
+/** How many submissions the server has lost. */
+export const damagedCount = ({ students }: Roster): number => students.flatMap((s) => [s.onTime, s.late]).filter((r) => r?.damaged).length;
+
 /** The students who have handed in, with their grades so far. */
 export function handedIn(roster: Roster, statusOf: (sha256: string, student: string) => Status): HandedIn[] {
   const version = ({ student }: Student, receipt: Receipt | undefined): Version | undefined => {
@@ -86,21 +89,15 @@ function notes(kind: WorkKind, { onTime, late }: HandedIn): string | undefined {
   return [onTime ? noteOf(onTime) || whyNoPoints(kind, onTime.grade) : Words.lateOnlyNote, lateNote && Say.lateVersion(lateNote)].filter(Boolean).join(" ") || undefined;
 }
 
-/** The cells of a class's homework are found by student ID, and others by name. */
-export function columnOf(roster: Roster, all: readonly HandedIn[], detail: (work: HandedIn, shownName: string) => HTMLElement): Column {
+/** Its cells are found by student ID. */
+export function columnOf(roster: Roster, all: readonly HandedIn[], detail: (work: HandedIn, shownName: string) => HTMLElement): Pick<Column, "headings" | "cell"> {
   const kind = kindOf(roster.work);
-  const forRows = (students: number): Pick<Column, "summary" | "share"> => ({ summary: Say.handedInCount(all.length, students), share: students && all.length / students });
-  const rows = new Map(all.map((work) => [roster.course ? work.student.student : work.student.name, { work, parts: partValues(kind, work.onTime?.grade) }]));
+  const rows = new Map(all.map((work) => [work.student.student, { work, parts: partValues(kind, work.onTime?.grade) }]));
   const titles = [...new Set([...rows.values()].flatMap(({ parts }) => [...parts.keys()]))];
   return {
-    id: `assignment-${roster.id}`,
-    kind: Say.kindDue(kind.name, roster.due),
-    title: roster.title,
-    ...forRows(roster.students.length),
-    forRows,
     headings: [Words.points, Words.outOf, Words.handedInAt, Words.latePoints, Words.lateAt, ...titles, Words.notes].map((h) => Say.heading(roster.title, h)),
-    cell(name) {
-      const row = rows.get(name);
+    cell(student) {
+      const row = rows.get(student);
       if (!row) return Words.notHandedIn;
       const { work, parts } = row, { onTime, late } = work;
       return {

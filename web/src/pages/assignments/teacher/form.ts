@@ -1,37 +1,37 @@
 // The form that creates an assignment, and the links that take its place afterward.
 
-import { assign } from "../../../clients/class-client/api";
-import { classPath } from "../../../clients/class-client/keys";
+import { privateLinkButtons } from "../../../assembly/class-ui/private-link";
+import { assign, roster } from "../../../clients/class-client/api";
+import { classPath, privatePath, remember, type Membership } from "../../../clients/class-client/keys";
+import { siteAddress, type SiteAddress } from "../../../clients/class-client/site-address";
 import { h, setAttr, setText } from "../../../base/dom/dom";
 import type { Refusal } from "../../../clients/room-client/model";
 import { openKey } from "../../../clients/room-client/nickname";
 import * as Say from "../../../base/words/assign";
 import { Words } from "../../../base/words/assign";
-import { create, type About, type TeacherKey } from "../api";
+import { create, type About } from "../api";
 import { offerClasses } from "./class-choice";
 import { deadlineOf, defaultDeadline, inputValue, latestValue, zoneNote } from "./deadline";
-import { remember, resultsPath } from "./keys";
-import { siteAddress, studentsLink, teacherLink, warning, type SiteAddress } from "./links";
+import { studentsLink, warning } from "./links";
 
 /** An element of server/internal/pages/assign.templ. */
-export const part = <T extends HTMLElement>(name: string): T => document.getElementById(`assign-${name}`) as T;
+const part = <T extends HTMLElement>(name: string): T => document.getElementById(`assign-${name}`) as T;
 
-function created(site: SiteAddress, a: About & TeacherKey, stored: boolean, again: () => void): HTMLElement {
+function created(site: SiteAddress, a: About, teacher: Membership, stored: boolean, again: () => void): HTMLElement {
   return h("section", { class: "ql-assign", id: "assign-created", tabindex: -1, "aria-labelledby": "assign-created-heading" },
     h("header", {}, h("h2", { id: "assign-created-heading" }, Say.assigned(a.title)), h("p", { class: "dim" }, `${Say.due(a.due)} ${Say.downloadBefore(a.deletes)}`)),
     studentsLink(site, a.id),
-    teacherLink(site, a, a),
+    h("div", { class: "ql-link-field" }, h("b", {}, Words.teacherLink), privateLinkButtons(teacher), warning(Words.teacherLinkWarning)),
     !stored && warning(Words.notStored),
     h("div", { class: "ql-assign-actions" },
-      h("a", { class: "ql-b", href: resultsPath(a.id, stored ? undefined : a.key) }, Words.openResults),
+      h("a", { class: "ql-b", href: stored ? classPath("teacher", teacher.id) : privatePath("teacher", teacher) }, Words.openGradebook),
       h("button", { type: "button", class: "ql-b quiet", click: again }, Words.another)));
 }
 
-/** added is called after each new assignment. */
-export function startForm(added: () => void): void {
+export function startForm(): void {
   const form = part<HTMLFormElement>("form"), work = part<HTMLSelectElement>("work"), due = part<HTMLInputElement>("due");
   const access = part<HTMLInputElement>("access"), button = part<HTMLButtonElement>("create"), refused = part("refused");
-  const room = form.dataset["class"], ofClass = room ? { class: room } : {}, now = Date.now();
+  const now = Date.now();
   const chosenClass = offerClasses(form);
 
   const showPreview = (): void => {
@@ -40,10 +40,13 @@ export function startForm(added: () => void): void {
     setAttr(part("preview"), "href", page && onSite(page));
   };
 
-  const createStandalone = async (): Promise<void> => {
-    const site = siteAddress(), a = await create({ work: work.value, due: deadlineOf(due.value), access: access.value || openKey.kept, ...ofClass });
-    const stored = remember(a, { ...a, ...ofClass });
-    const links = created(await site, a, stored, () => {
+  const createWithClass = async (): Promise<void> => {
+    const site = siteAddress(), a = await create({ work: work.value, due: deadlineOf(due.value), access: access.value || openKey.kept });
+    const teacher: Membership = { role: "teacher", id: a.course ?? "", key: a.key, name: a.title, code: "" };
+    const stored = remember(teacher);
+    // If this fails, the desk or the gradebook fills in the code.
+    roster(teacher).then(({ name, code }) => remember({ ...teacher, name, code }), () => undefined);
+    const links = created(await site, a, teacher, stored, () => {
       links.replaceWith(form);
       work.value = "";
       showPreview();
@@ -51,7 +54,6 @@ export function startForm(added: () => void): void {
     });
     form.replaceWith(links);
     links.focus();
-    added();
   };
 
   const submit = async (): Promise<void> => {
@@ -64,7 +66,7 @@ export function startForm(added: () => void): void {
       if (course) {
         await assign(course, work.value, deadlineOf(due.value));
         location.assign(classPath("teacher", course.id));
-      } else await createStandalone();
+      } else await createWithClass();
     } catch (e) {
       const { code, say = (e as Error).message } = e as Partial<Refusal>;
       setText(refused, say);
