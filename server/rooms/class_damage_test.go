@@ -14,6 +14,11 @@ import (
 	"quorumlab/server/rooms/journal"
 )
 
+// openOnSQLite starts a server whose classes can lose documents.
+func openOnSQLite(t *testing.T) *site {
+	return open(t, func(c *Config) { c.Journal.Dir = t.TempDir() })
+}
+
 // losing restarts a class's server on a store in which those of the class's documents are lost, as after a repair.
 func (c taughtClass) losing(names ...string) taughtClass {
 	c.t.Helper()
@@ -55,7 +60,7 @@ func (c taughtClass) reports(texts ...string) {
 
 func TestALostGradeIsReportedByNameUntilItIsReleasedAgain(t *testing.T) {
 	t.Parallel()
-	c := open(t, nil).newClass()
+	c := openOnSQLite(t).newClass()
 	id, laptop, phone, ben := c.assign(), c.join("Ana Pérez"), c.join("Ana P"), c.join("Ben")
 	comment := func(text string) { c.do("comment", classes.Request{Homework: id, Student: laptop.row, Comment: text}) }
 	c.release(id, ben, classes.Score{Of: 10})
@@ -81,7 +86,7 @@ func TestALostGradeIsReportedByNameUntilItIsReleasedAgain(t *testing.T) {
 
 func TestALostPhoneStaysLockedOutWhenTheMergesAreLost(t *testing.T) {
 	t.Parallel()
-	c := open(t, nil).newClass()
+	c := openOnSQLite(t).newClass()
 	found, stolen, cleo := c.join("Ana"), c.join("Ben"), c.join("Cleo")
 	c.do("merge", classes.Request{Student: c.join("Ana again").row, Into: found.row, Lost: true})
 	c.do("merge", classes.Request{Student: c.join("Ben again").row, Into: stolen.row, Lost: true})
@@ -126,7 +131,7 @@ func TestTheSweepFinishesAnInterruptedRemoval(t *testing.T) {
 
 func TestTheSweepRestoresWhatOtherDocumentsImply(t *testing.T) {
 	t.Parallel()
-	s := open(t, nil)
+	s := openOnSQLite(t)
 	teacher := s.assigned("")
 	ana := s.handedIn(teacher.ID, "Ana")
 	c := s.classOf(teacher).losing("homework."+teacher.ID, "key."+sha(ana.Key))
