@@ -79,7 +79,7 @@ func rules() []rule {
 		{paths: []string{"server/internal/program/staticsite", "web/src/targets/static", "web/src/entry/static.ts", "web/src/targets/offline", "web/src/entry/offline*", "web/src/entry/wrong-path.ts", "web/src/entry/embed-origin.ts"}, suites: []string{"site", "static-site"}},
 
 		// The server
-		{paths: []string{"server/rooms/journal", "server/servertest/cluster", "server/internal/storage/importer", "server/internal/storage/backups", "server/internal/storage/admin", "server/internal/storage/retention"}, suites: []string{"backup", "browser-room-entry"}},
+		{paths: []string{"server/rooms/journal", "server/servertest/cluster", "server/internal/storage/importer", "server/internal/storage/natsfiles", "server/internal/storage/backups", "server/internal/storage/admin", "server/internal/storage/retention"}, suites: []string{"backup", "browser-room-entry"}},
 		{paths: []string{"server/rooms", "server/rooms/wire", "server/rooms/guest"}, suites: []string{"backup", "browser-rooms"}},
 		{paths: []string{"server/internal/pages/lesson*", "server/internal/pages/interview*", "server/internal/pages/experiment*"}, suites: []string{"site", "browser-lessons"}, narrowed: []string{"browser-lesson-page"}},
 		{paths: []string{"server/internal/pages/room*", "server/internal/pages/teach*", "server/internal/pages/desk", "web/src/pages/desk", "web/src/entry/desk.ts"}, suites: []string{"site", "browser-pages", "browser-room-entry"}},

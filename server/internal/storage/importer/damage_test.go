@@ -115,7 +115,7 @@ func TestRandomDamageNeverBringsBackWhatWasReplacedOrDeleted(t *testing.T) {
 					must(t, os.WriteFile(file, files[file], 0o600))
 				}
 			}
-			t.Logf("%d of %d imports need consent with the inventory untouched, and %d%% of the records are kept", refused, *trials, 100*kept/len(written) / *trials)
+			t.Logf("%d of %d need consent for other files than the inventory; %d%% of records are kept", refused, *trials, 100*kept/len(written) / *trials)
 			if refused > *trials/3 || kept < len(written)**trials*2/3 {
 				t.Error("that is too cautious")
 			}
