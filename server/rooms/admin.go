@@ -181,6 +181,9 @@ func (a administration) Verify(ctx context.Context, _ admin.Request) (v admin.Ve
 		return v, err
 	}
 	v.Items, err = a.audit(ctx)
+	for i, item := range v.Items {
+		v.Items[i].Accepted = report.Accepted[item.ID] || report.Accepted[classes.Owner(item.ID)]
+	}
 	return v, err
 }
 

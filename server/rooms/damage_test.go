@@ -85,6 +85,10 @@ func TestARoomOpensForEveryoneUpToItsDamagedEntry(t *testing.T) {
 	if err != nil || len(verdict.Lost) != 1 || verdict.Items[0].State() != "damaged" {
 		t.Errorf("verifying gives %+v, %v", verdict, err)
 	}
+	verdict, err = administration{s.h}.Repair(t.Context(), admin.Request{AcceptLoss: true})
+	if err != nil || len(verdict.Lost) != 0 || !verdict.Items[0].Accepted || verdict.Items[0].State() != "damaged" {
+		t.Errorf("accepting the loss gives %+v, %v", verdict, err)
+	}
 }
 
 func TestALostJoinCodeIsRestoredFromItsRoom(t *testing.T) {

@@ -33,7 +33,7 @@ func traced(t *testing.T, file, inject string) []string {
 	return []string{"strace", "-D", "-f", "--seccomp-bpf", "-qq", "-o", file, "-e", "trace=fsync,fdatasync", "-e", "inject=fsync,fdatasync:" + inject}
 }
 
-func TestADeadlineOnASlowDiskSyncsEachWriteOnce(t *testing.T) {
+func TestADeadlineOnASlowDiskSharesItsSyncs(t *testing.T) {
 	t.Parallel()
 	server, s := newCourseServer(t, t.TempDir())
 	trace := filepath.Join(t.TempDir(), "trace")
@@ -49,25 +49,23 @@ func TestADeadlineOnASlowDiskSyncsEachWriteOnce(t *testing.T) {
 		server.must(err)
 		return strings.Count(string(text), "sync(")
 	}
-	for _, round := range []struct {
-		verb   string
-		writes int
-	}{{"join", 1}, {"hand-in", 2}, {"hand-in", 3}} { // the record; the text too; and the purge of the earlier text
+	for _, verb := range []string{"join", "hand-in", "hand-in"} {
 		before := syncs()
 		var all sync.WaitGroup
 		for i, r := range students {
 			all.Go(func() {
 				var own assignments.Own
 				r.Text = strings.Repeat(rand.Text(), 150)
-				if status, body := server.post(homework+round.verb, r, &own); status != http.StatusOK {
-					t.Errorf("%s: %d %s", round.verb, status, body)
+				if status, body := server.post(homework+verb, r, &own); status != http.StatusOK {
+					t.Errorf("%s: %d %s", verb, status, body)
 				}
 				students[i].Student = own.Student.Student
 			})
 		}
 		all.Wait()
-		if got, needed := syncs()-before, round.writes*len(students); got < needed*9/10 || got > needed*5/4 {
-			t.Errorf("%s: %d syncs for %d writes", round.verb, got, needed)
+		// How many share a sync depends on how fast they arrive. make bench-storage measures it.
+		if got := syncs() - before; got == 0 || got > len(students)/2 {
+			t.Errorf("%s: %d syncs for %d requests", verb, got, len(students))
 		}
 	}
 }

@@ -93,11 +93,11 @@ func printVerdict(w io.Writer, v admin.Verdict) error {
 	if len(v.Faults) > 0 {
 		return errors.New("the store is damaged; check the disk, and run `quorumlab admin repair`")
 	}
-	kinds, lost := map[string]int{}, len(v.Lost) > 0
+	kinds, lost, accepted := map[string]int{}, len(v.Lost) > 0, false
 	for _, i := range v.Items {
 		kinds[i.Kind]++
 		if len(i.Damage) > 0 {
-			lost = true
+			lost, accepted = lost || !i.Accepted, accepted || i.Accepted
 			fmt.Fprintf(w, "In %s:\n", itemName(i))
 		}
 		for _, loss := range i.Damage {
@@ -112,7 +112,11 @@ func printVerdict(w io.Writer, v admin.Verdict) error {
 	if lost {
 		return errors.New("the data above is lost, and everything else is intact. The teachers see this too. " +
 			"Students can restore a submission by handing it in again, and teachers a grade by releasing it again; anything else needs a backup. " +
-			"`quorumlab admin repair --accept-loss` dismisses what belongs to no class or room")
+			"`quorumlab admin repair --accept-loss` stops this report from failing")
+	}
+	if accepted {
+		fmt.Fprintln(w, "Those losses were accepted, and nothing else is damaged.")
+		return nil
 	}
 	fmt.Fprintln(w, "No damage found.")
 	return nil

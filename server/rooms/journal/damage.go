@@ -22,7 +22,14 @@ const retryRepairTime = time.Minute
 type Report struct {
 	Damage []string // what a repair would deal with
 	Lost   []string // what earlier damage has destroyed, and nobody has replaced or accepted since
+
+	Accepted map[string]bool // the owners of lost records that an administrator has accepted
 }
+
+// accepted is the attempt of a lost record that an administrator has accepted.
+const accepted = 1
+
+var unaccepted = selection{where: `state = 2 AND attempt = 0`}
 
 // namesShown is how many of an owner's lost records a Report names.
 const namesShown = 5
@@ -31,10 +38,13 @@ const namesShown = 5
 func (r *Report) checkRecords(s session) error {
 	var found row
 	gone := map[string][]string{} // by owner
+	r.Accepted = map[string]bool{}
 	err := s.query(`SELECT `+recordColumns+` FROM records`, nil, found.columns(), func() error {
 		switch record, intact := found.verified(); {
 		case !intact:
 			r.Damage = append(r.Damage, fmt.Sprintf("A record of %s fails its checksum.", record.shownOwner()))
+		case record.State == Lost && record.attempt == accepted:
+			r.Accepted[record.Owner] = true
 		case record.State == Lost:
 			gone[record.shownOwner()] = append(gone[record.shownOwner()], record.Name)
 		case record.Bucket == siteBucket && record.Owner == notesOwner:
@@ -63,17 +73,17 @@ func (r Record) shownOwner() string {
 // Verify checks every record's checksum and, in SQLite, every page and index. Writes go on meanwhile.
 func (j *Journal) Verify(ctx context.Context) (Report, error) { return j.db.verify(ctx) }
 
-// HasLosses reports whether Verify would list anything as lost. It reads only an index.
+// HasLosses reports whether Verify would list anything as lost. It is cheap.
 func (j *Journal) HasLosses(ctx context.Context) (bool, error) {
 	return read(ctx, j, func(t *transaction) (bool, error) {
-		gone, _ := t.names(selection{where: `state = 2 LIMIT 1`})
+		gone, _ := t.names(unaccepted.then(`LIMIT 1`))
 		notes, err := t.names(matching(siteBucket, notesOwner, ">"))
 		return len(gone)+len(notes) > 0, err
 	})
 }
 
 // Repair verifies the store, and repairs it if it is damaged. With acceptLoss, it does so even if it can't tell what is lost, and then
-// dismisses the losses that no teacher can make up for: notes, join codes, engines and the site's own records.
+// accepts every loss so far. Lost records stay lost for their readers.
 func (j *Journal) Repair(ctx context.Context, acceptLoss bool) error {
 	report, err := j.Verify(ctx)
 	if err == nil && (len(report.Damage) > 0 || j.unrepaired() != nil) {
@@ -83,15 +93,10 @@ func (j *Journal) Repair(ctx context.Context, acceptLoss bool) error {
 		return err
 	}
 	return j.transact(ctx, writing, func(t *transaction) error {
-		gone, err := t.records(selection{where: `state = 2`})
+		gone, err := t.records(unaccepted)
 		for _, r := range gone {
-			switch {
-			case r.Bucket == CodesBucket, r.Bucket == buildsBucket:
-				err = cmp.Or(err, t.forget(r.Bucket, r.Owner, ">"))
-			case r.Bucket == siteBucket, r.Owner == SiteOwner:
-				r.State = Deleted
-				err = cmp.Or(err, t.put(r))
-			}
+			r.attempt = accepted
+			err = cmp.Or(err, t.put(r))
 		}
 		return cmp.Or(err, t.forget(siteBucket, notesOwner, ">"))
 	})

@@ -242,10 +242,13 @@ func TestALostRecordStaysReportedUntilItIsReplacedAndItsLogTakesNoMore(t *testin
 			j.Close()
 			j = open(t, j.Config)
 			reported(5)
-			must(t, j.Repair(ctx, true))
+			must(t, errors.Join(j.Coursework().Put(ctx, "class", "grade", nil), j.DropBuild(ctx, "b1")))
 			reported(3)
-			must(t, errors.Join(j.Coursework().Put(ctx, "class", "grade", nil), j.Purge(ctx, "a")))
+			must(t, j.Repair(ctx, true))
 			reported(0)
+			if _, err := history(t, j, "a"); err != ErrIncomplete {
+				t.Errorf("after its loss is accepted, the log ends with %v", err)
+			}
 		})
 	}
 }
@@ -352,7 +355,7 @@ func TestFrequentQueriesUseTheirIndexes(t *testing.T) {
 	for want, s := range map[string]selection{
 		"COVERING INDEX lost_records (bucket=? AND owner=? AND w1=?)": lost(CourseworkBucket, "class", "grade.*.*"),
 		"COVERING INDEX lost_records (bucket=? AND owner=?)":          lost(LogBucket, "a", ">"),
-		"SCAN records USING COVERING INDEX lost_records":              {where: `state = 2 LIMIT 1`},
+		"SCAN records USING INDEX lost_records":                       unaccepted,
 		"COVERING INDEX record_keys (bucket=? AND owner=? AND w1=?)":  matching(CourseworkBucket, "class", "grade.*.7"),
 	} {
 		var id int64
@@ -363,5 +366,33 @@ func TestFrequentQueriesUseTheirIndexes(t *testing.T) {
 		if !strings.Contains(plan, want) {
 			t.Errorf("%s: the plan is %q, want %q", s.where, plan, want)
 		}
+	}
+}
+
+func TestAShortenedDatabaseIsRepairedWithItsWAL(t *testing.T) {
+	t.Parallel()
+	s := newSample(t)
+	j := open(t, Config{Dir: s.dir})
+	reading, err := connect(files(j.Dir).database(), readOnly, `BEGIN; SELECT * FROM store`) // keeps the next writes in the WAL
+	must(t, err)
+	for i := range 3 {
+		name := fmt.Sprint("grade.", i)
+		s.documents[name] = strings.Repeat("new;", 4000)
+		must(t, j.Coursework().Put(t.Context(), "class", name, []byte(s.documents[name])))
+	}
+	crashed := copyOf(t, j.Dir)
+	reading.close()
+	for _, missing := range []int64{1, 2048, 5000, 50_000} {
+		f := copyOf(t, string(crashed))
+		must(t, os.Truncate(f.database(), sizeOf(f.database())-missing))
+		j, err := openQuietly(t, f, false)
+		must(t, err)
+		err = j.Repair(t.Context(), false)
+		refused := err != nil && strings.Contains(err.Error(), "can't be listed")
+		if refused {
+			err = j.repairSince(time.Time{}, true).wait(t.Context())
+		}
+		must(t, err)
+		s.check(t, j, refused)
 	}
 }

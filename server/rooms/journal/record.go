@@ -56,7 +56,7 @@ type Record struct {
 	State         State
 	Body          []byte
 
-	attempt int64 // of a log message: a random number, by which a retry recognizes its own write
+	attempt int64 // a random number, by which a retry recognizes its own write; or accepted
 }
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)

@@ -60,8 +60,12 @@ func explain(err error) error {
 	switch {
 	case errors.Is(err, sqlite3.FULL), errors.Is(err, syscall.ENOSPC):
 		return ErrStoreFull
-	case errors.Is(err, sqlite3.CORRUPT), errors.Is(err, sqlite3.NOTADB), errors.Is(err, sqlite3.IOERR_DATA), errors.Is(err, sqlite3.TOOBIG):
+	case errors.Is(err, sqlite3.CORRUPT), errors.Is(err, sqlite3.NOTADB), errors.Is(err, sqlite3.IOERR_DATA), errors.Is(err, sqlite3.TOOBIG),
+		errors.Is(err, sqlite3.IOERR_SHORT_READ):
 		return fmt.Errorf("%w: %w", ErrDamaged, err)
+	}
+	if code, ok := errors.AsType[sqlite3.ExtendedErrorCode](err); ok { // the message alone doesn't say which kind of I/O error it is
+		return fmt.Errorf("%w (code %d)", err, code)
 	}
 	return err
 }

@@ -39,8 +39,9 @@ type Item struct {
 	Due      time.Time `json:"due,omitzero"`
 	Expires  time.Time `json:"expires,omitzero"`
 	Hidden   bool      `json:"hidden"`
-	Damage   []string  `json:"damage,omitempty"` // a sentence for each loss
-	Link     string    `json:"link,omitempty"`   // the path of a new teacher link
+	Damage   []string  `json:"damage,omitempty"`   // a sentence for each loss
+	Accepted bool      `json:"accepted,omitempty"` // the administrator has accepted those losses; set only in a Verdict
+	Link     string    `json:"link,omitempty"`     // the path of a new teacher link
 }
 
 // State returns "damaged", "hidden" or "active".
