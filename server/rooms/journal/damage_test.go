@@ -23,8 +23,6 @@ import (
 
 var trials = flag.Int("trials", 40, "how many times to damage the database")
 
-const pageSize = 4096
-
 // A sample is a stopped store in which most documents have been replaced, and some deleted.
 type sample struct {
 	dir       string
@@ -394,5 +392,9 @@ func TestAShortenedDatabaseIsRepairedWithItsWAL(t *testing.T) {
 		}
 		must(t, err)
 		s.check(t, j, refused)
+		j.Close()
+		if report, err := VerifyDir(t.Context(), string(f)); len(report.Damage) > 0 || err != nil {
+			t.Errorf("%d bytes short: after the repair, %v, %v", missing, report, err)
+		}
 	}
 }

@@ -9,6 +9,9 @@ import (
 	"strings"
 )
 
+// pageSize is SQLite's default.
+const pageSize = 4096
+
 // A connection that checks or salvages has its own cache, which hides no damage. A writable schema lets it read a shortened file.
 const (
 	strictPragmas  = `PRAGMA writable_schema = ON; PRAGMA cell_size_check = ON; PRAGMA temp_store = MEMORY; PRAGMA busy_timeout = 5000`
@@ -46,6 +49,9 @@ func (s *sqlite) verify(ctx context.Context) (Report, error) {
 }
 
 func (f files) verify(ctx context.Context, access string) (r Report, _ error) {
+	if sizeOf(f.database())%pageSize != 0 { // SQLite would fill the page with zeros, and skip its checksum
+		r.Damage = append(r.Damage, DatabaseFile+" ends in the middle of a page.")
+	}
 	c, err := connect(f.database(), access, strictPragmas)
 	if err == nil {
 		defer c.close()
