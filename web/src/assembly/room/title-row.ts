@@ -27,7 +27,10 @@ export function showDialog(title: string, ...content: Element[]): HTMLDialogElem
   dialog.addEventListener("click", (e) => outside && e.target === dialog && dialog.close());
   document.body.append(dialog);
   rowStyles.on(dialog);
-  dialog.style.top = `${Math.max(0, pageActions()?.getBoundingClientRect().bottom ?? 0) + 6}px`;
+  const top = Math.max(0, pageActions()?.getBoundingClientRect().bottom ?? 0) + 6;
+  dialog.style.top = `${top}px`;
+  // On a phone the title row has several lines, and the dialog must still end on the screen.
+  dialog.style.maxHeight = `calc(100dvh - ${Math.max(top, 88) + 16}px)`;
   dialog.showModal();
   return dialog;
 }
