@@ -91,7 +91,7 @@ export class Replica extends LogFollower {
   }
 
   get line(): Line {
-    if (this.state.ended && this.disconnected?.is !== "out") return { is: "ended" };
+    if (this.state.ended && this.disconnected?.is !== "out" && this.disconnected?.is !== "ended") return { is: "ended" };
     if (this.disconnected) return this.disconnected;
     if (this.older) return { is: "older" };
     return this.#serverTrouble ?? { is: this.#welcome ? "catching" : "well" };
