@@ -302,7 +302,7 @@ export class Replica extends LogFollower {
     this.#welcome = undefined;
     if (welcome) this.delivery.outbox.again(welcome.k);
     this.delivery.teaches(this.may.teach);
-    if (welcome && this.state.ended) this.turn({ is: "ended" });
+    if (welcome && this.state.ended) this.turn(this.disconnected?.is === "ended" ? this.disconnected : { is: "ended" });
   }
 
   #derivePeople(): void {
