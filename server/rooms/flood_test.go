@@ -44,6 +44,24 @@ func TestOneAddressCannotTakeEveryPlace(t *testing.T) {
 	want("the reserve's limit", fill("192.0.2.8"), `{}`)
 }
 
+func TestUndoingJoinsSparesALatecomer(t *testing.T) {
+	t.Parallel()
+	c, _, wait := timedClass(t)
+	c.do("change", classes.Request{Open: new(true)})
+	c.join("First")
+	wait(time.Second)
+	c.join("Last")
+	shown := asMember[classes.Idle](c, c.Key, "idle-joins", classes.Request{Since: c.Created.Created}).Rows
+	wait(30 * time.Second)
+	c.join("Latecomer")
+
+	burst := classes.Request{Since: shown[0].Joined, Until: shown[1].Joined}
+	wantJSON(t, "who would go", asMember[classes.Idle](c, c.Key, "idle-joins", burst).Rows, jsonOf(shown))
+	if left := c.do("undo-joins", burst).Students; len(left) != 1 || left[0].Name != "Latecomer" {
+		t.Errorf("the class has %s, want only the latecomer", jsonOf(left))
+	}
+}
+
 func TestUndoingJoinsRemovesOnlyTheIdle(t *testing.T) {
 	t.Parallel()
 	c, _, wait := timedClass(t)

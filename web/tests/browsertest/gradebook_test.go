@@ -160,20 +160,24 @@ func TestATeacherUndoesAFloodOfJoins(t *testing.T) {
 	c.join("Ana")
 	p := open(t, "/classes/"+c.ID+"#teacher="+c.Key, desktop)
 	p.studentSees("Ana")
-	for range 12 {
+	for range 11 {
 		c.join("Mallory")
 	}
 	sight := phone
 	sight.allow = "403" // he is removed, and later waits
-	ben := open(t, "/classes/"+c.ID+"/home#student="+c.join("Ben"), sight)
+	key := c.join("Ben")
+	c.join("Mallory")
+	ben := open(t, "/classes/"+c.ID+"/home#student="+key, sight)
 	ben.studentSees("Ben · device number")
+	c.join("Zoe")
 
 	const names = `[...document.querySelectorAll('.ql-grid tbody th')].map(th => th.textContent).join()`
 	p.run(`document.dispatchEvent(new Event('visibilitychange'))`)
-	p.studentSees("13 people have joined or asked to join")
+	p.studentSees("13 people joined or asked to join")
 	passesAxe(t, p)
 	p.studentPresses("Remove 13 and close joining")
-	p.until("only Ana is left", names+` === 'Ana' && document.querySelector('.ql-flood').hidden`)
+	p.until("the latecomer stays", names+` === 'Ana,Zoe' && document.querySelector('.ql-flood').hidden`)
+	p.studentSees("Removed 13 people and closed joining.")
 	p.studentSees("New students now need your approval")
 
 	ben.do(chromedp.Reload())
@@ -183,6 +187,9 @@ func TestATeacherUndoesAFloodOfJoins(t *testing.T) {
 
 	p.click(`document.querySelector('.ql-grid tbody th')`)
 	p.studentPresses("Undo joins from here on…")
-	p.studentPresses("Remove 2 and close joining")
-	p.until("nobody is left", names+` === '' && !document.querySelector('dialog[open]')`)
+	p.studentSees("Remove 3 and close joining")
+	c.join("Yan")
+	p.studentPresses("Remove 3 and close joining")
+	p.studentSees("Removed 3 people and closed joining.")
+	p.until("only the request that wasn't listed is left", names+` === '' && document.querySelector('.ql-gradebook-requests').textContent.includes('Yan')`)
 }

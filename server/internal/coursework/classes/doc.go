@@ -48,8 +48,8 @@
 //	unmerge       teacher   student                     [Roster]
 //	rename        teacher   student name                [Roster]
 //	remove        teacher   student                     [Roster]
-//	idle-joins    teacher   since                       [Idle]
-//	undo-joins    teacher   since                       [Roster], with joining closed
+//	idle-joins    teacher   since until                 [Idle]
+//	undo-joins    teacher   since until                 [Roster], with joining closed
 //	results       teacher   meeting                     [Results]
 //	save-column   teacher   meeting index column        {}
 //	save-meeting  teacher   meeting columns headline    {}, if that many columns are stored

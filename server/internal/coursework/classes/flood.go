@@ -43,19 +43,19 @@ func (s Store) IdleJoins(ctx context.Context, r Request) (Idle, error) {
 	if err != nil {
 		return Idle{}, err
 	}
-	rows, err := view(ctx, s, s.taught(r), func(c *class, ctx context.Context) ([]Row, error) { return c.idleSince(ctx, r.Since, live) })
+	rows, err := view(ctx, s, s.taught(r), func(c *class, ctx context.Context) ([]Row, error) { return c.idleBetween(ctx, r.Since, r.Until, live) })
 	return Idle{rows}, err
 }
 
-// UndoJoins closes joining, and removes everyone who has joined or asked to since a time and is idle. Unlike Remove, it leaves no
-// markers, so a real student among them can ask again with the same key.
+// UndoJoins closes joining, and removes everyone who has joined or asked to between two times and is idle. Unlike Remove, it leaves
+// no markers, so a real student among them can ask again with the same key.
 func (s Store) UndoJoins(ctx context.Context, r Request) (Roster, error) {
 	_, live, err := s.settled(ctx, s.taught(r))
 	if err != nil {
 		return Roster{}, err
 	}
 	return s.changeRoster(ctx, r, func(ctx context.Context, c *class) error {
-		idle, err := c.idleSince(ctx, r.Since, live)
+		idle, err := c.idleBetween(ctx, r.Since, r.Until, live)
 		if err != nil {
 			return err
 		}
@@ -73,8 +73,9 @@ func (s Store) UndoJoins(ctx context.Context, r Request) (Roster, error) {
 	})
 }
 
-// idleSince lists the students and requests from that time on whose row is all that the class has of them.
-func (c *class) idleSince(ctx context.Context, since int64, live Room) ([]Row, error) {
+// idleBetween lists the students and requests whose row is all that the class has of them. Both times are inclusive, and an until of 0
+// sets no limit.
+func (c *class) idleBetween(ctx context.Context, since, until int64, live Room) ([]Row, error) {
 	if since <= 0 {
 		return nil, errNoSince
 	}
@@ -84,7 +85,7 @@ func (c *class) idleSince(ctx context.Context, since int64, live Room) ([]Row, e
 	for _, id := range ids {
 		r := c.rows[id]
 		decided := r.Checked || r.State == Refused || r.Lockout != ""
-		if r.Joined >= since && !decided && !active[id] {
+		if r.Joined >= since && (until == 0 || r.Joined <= until) && !decided && !active[id] {
 			idle = append(idle, Row{Student: id, Name: r.Name, Joined: r.Joined})
 		}
 	}

@@ -18,6 +18,7 @@ type Request struct {
 	Into    string `json:"into,omitempty"`
 	Lost    bool   `json:"lost,omitempty"`
 	Since   int64  `json:"since,omitempty"`
+	Until   int64  `json:"until,omitempty"`
 
 	Meeting  string `json:"meeting,omitempty"`
 	Index    int    `json:"index,omitempty"`

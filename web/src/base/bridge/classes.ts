@@ -180,6 +180,7 @@ export interface Request {
   readonly into?: string;
   readonly lost?: boolean;
   readonly since?: number;
+  readonly until?: number;
   readonly meeting?: string;
   readonly index?: number;
   readonly column?: Column;

@@ -13,10 +13,12 @@ export enum Words {
 }
 
 const time = (ms: number): string => format(ms, { month: "short", day: "numeric", hour: "numeric", minute: "2-digit", second: "2-digit" });
+const during = (from: string, to: string): string => (from === to ? `on ${from}` : `between ${from} and ${to}`);
 
-export const statement = (n: number, since: number): string =>
-  `${plural(n, "1 person has", `${n} people have`)} joined or asked to join since ${time(since)}, and handed in nothing and attended no meeting. ` +
+export const statement = (n: number, since: number, until: number): string =>
+  `${plural(n, "1 person", `${n} people`)} joined or asked to join ${during(time(since), time(until))}, and handed in nothing and attended no meeting. ` +
   "Removing them frees their places, and new students will then need your approval.";
 export const remove = (n: number): string => `Remove ${n} and close joining`;
+export const removed = (n: number): string => `Removed ${plural(n, "1 person", `${n} people`)} and closed joining.`;
 export const nobody = (since: number): string =>
   `There is no one to remove. Everyone who has joined since ${time(since)} has work or has attended a meeting, or you admitted or merged them.`;

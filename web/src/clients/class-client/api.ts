@@ -55,7 +55,7 @@ export const remove = (teacher: ClassKey, student: string): Promise<Roster> => s
 /** Lists those whom undoJoins would remove now. */
 export const idleJoins = async (teacher: ClassKey, since: number): Promise<readonly Row[]> => (await send("idle-joins", teacher, { since })).rows;
 /** Closes joining, and removes everyone who has joined or asked to since then, and has no work and no attendance. */
-export const undoJoins = (teacher: ClassKey, since: number): Promise<Roster> => send("undo-joins", teacher, { since });
+export const undoJoins = (teacher: ClassKey, since: number, until: number): Promise<Roster> => send("undo-joins", teacher, { since, until });
 
 /** With participants, even a saved meeting lists them, which makes the server read its room. */
 export const results = (teacher: ClassKey, meeting: string, participants = false): Promise<MeetingResults> =>

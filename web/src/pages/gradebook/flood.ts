@@ -8,19 +8,25 @@ const sameNameMin = 10;
 /** The queue is full with this many. */
 const waitingMax = 50;
 
-function startOfBurst(rows: readonly Row[]): number {
-  let first = 0;
-  for (const [i, { joined }] of rows.entries()) {
-    if (joined - (rows[i - 1]?.joined ?? joined) > gapMs) first = i;
-    if (i - first + 1 >= burstMin) return rows[first]?.joined ?? Infinity;
-  }
-  return Infinity;
+/** The times of a flood's first and last joins. */
+export interface Flood {
+  readonly since: number;
+  readonly until: number;
 }
 
-function startOfRepeats(rows: readonly Row[]): number {
+function bursts(rows: readonly Row[]): number[][] {
+  const runs: number[][] = [];
+  for (const [i, { joined }] of rows.entries()) {
+    if (joined - (rows[i - 1]?.joined ?? -Infinity) > gapMs) runs.push([]);
+    runs.at(-1)?.push(joined);
+  }
+  return runs.filter((run) => run.length >= burstMin);
+}
+
+function repeats(rows: readonly Row[]): number[][] {
   const times = new Map<string, number[]>();
   for (const { name, joined } of rows) times.set(name, [...(times.get(name) ?? []), joined]);
-  return Math.min(...[...times.values()].flatMap((all) => (all.length >= sameNameMin ? all : [])));
+  return [...times.values()].filter((all) => all.length >= sameNameMin);
 }
 
 /** The students and those who wait, in the order in which they joined. */
@@ -28,13 +34,13 @@ export const joinsOf = ({ students, requests }: Pick<Overview, "students" | "req
   [...students, ...requests.filter(({ admitted }) => !admitted)].sort((a, b) => a.joined - b.joined);
 
 /**
- * Returns when the first flood after a time began, if there is one. A lecture hall joins in a burst too, but then enters the meeting, so
- * those who have attended one don't count.
+ * Returns the floods after a time. Bursts come first, because they are the least likely to include a real student. A lecture hall joins
+ * in a burst too, but then enters the meeting, so those who have attended one don't count.
  */
-export function floodStart(overview: Pick<Overview, "students" | "requests" | "meetings">, after: number): number | undefined {
+export function floods(overview: Pick<Overview, "students" | "requests" | "meetings">, after: number): Flood[] {
   const attended = new Set(overview.meetings.flatMap(({ present }) => present));
   const rows = joinsOf(overview).filter(({ student, joined }) => joined > after && !attended.has(student));
   const waiting = overview.requests.filter(({ admitted, joined }) => !admitted && joined > after).map(({ joined }) => joined);
-  const start = Math.min(startOfBurst(rows), startOfRepeats(rows), ...(waiting.length >= waitingMax ? waiting : []));
-  return Number.isFinite(start) ? start : undefined;
+  return [...bursts(rows), ...repeats(rows), ...(waiting.length >= waitingMax ? [waiting] : [])]
+    .map((times) => ({ since: Math.min(...times), until: Math.max(...times) }));
 }

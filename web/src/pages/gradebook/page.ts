@@ -66,7 +66,7 @@ class Gradebook {
       this.#results.panel,
       h("section", { class: "ql-gradebook-link" },
         h("h2", {}, icon("lock"), Words.privateLink), h("p", {}, Words.privateLinkAbout), privateLinkButtons(teacher), this.#dates)));
-    fill(root, this.#title.element, this.#flood.element, body);
+    fill(root, this.#title.element, this.#flood.outcome, this.#flood.element, body);
   }
 
   /** homework is the ID of an assignment whose column to show, or "". */

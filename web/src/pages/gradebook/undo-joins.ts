@@ -9,26 +9,31 @@ import * as Say from "../../base/words/undo-joins";
 import { Words } from "../../base/words/undo-joins";
 import { help, report } from "../assignments/teacher/settings";
 import { buttons, later } from "../results/detail";
-import { floodStart, joinsOf } from "./flood";
+import { floods, joinsOf } from "./flood";
 import type { Term } from "./term";
 
 /** With fewer idle joins than this, a burst was real students who have handed in. */
 const noticeMin = 10;
 
-/** Says who goes, and has the button that removes them. */
+/** The times of the first and last of some joins, which are in order. */
+const span = (rows: readonly Row[]): [number, number] => [rows[0]?.joined ?? 0, rows.at(-1)?.joined ?? 0];
+
+/** Says who goes, and has the button that removes them, but no one who has joined after them. */
 class Offer {
   readonly element: HTMLElement;
   readonly #statement = h("p", { id: newId() });
   readonly #names = h("ol", { tabindex: 0, "aria-label": Words.who });
   readonly #remove = h("button", { type: "button", class: "ql-b danger", "aria-describedby": this.#statement.id });
-  #since = 0;
+  #shown: readonly Row[] = [];
 
-  constructor(term: Term, done: () => void, ...otherButtons: HTMLElement[]) {
+  /** done gets a sentence that says how many were removed. */
+  constructor(term: Term, done: (outcome: string) => void, ...otherButtons: HTMLElement[]) {
     const status = h("p", { role: "status" });
     const undo = async (): Promise<string> => {
-      await api.undoJoins(term.teacher, this.#since);
+      const shown = this.#shown, roster = await api.undoJoins(term.teacher, ...span(shown));
+      const left = new Set([...roster.students, ...roster.requests].map(({ student }) => student));
       await term.refresh();
-      done();
+      done(Say.removed(shown.filter(({ student }) => !left.has(student)).length));
       return "";
     };
     this.#remove.addEventListener("click", () => void report(status, undo));
@@ -40,9 +45,9 @@ class Offer {
       help(Words.afterward));
   }
 
-  show(since: number, idle: readonly Row[]): HTMLElement {
-    this.#since = since;
-    setText(this.#statement, Say.statement(idle.length, since));
+  show(idle: readonly Row[]): HTMLElement {
+    this.#shown = idle;
+    setText(this.#statement, Say.statement(idle.length, ...span(idle)));
     setText(this.#remove, Say.remove(idle.length));
     fill(this.#names, ...idle.map(({ name }) => h("li", {}, h("bdi", {}, name))));
     return this.element;
@@ -51,15 +56,20 @@ class Offer {
 
 export function undoJoinsButton(term: Term, { joined }: Row): HTMLElement {
   const click = (): void => {
-    const offer = new Offer(term, () => dialog.close());
-    const contents = api.idleJoins(term.teacher, joined).then((idle) => (idle.length > 0 ? offer.show(joined, idle) : h("p", {}, Say.nobody(joined))));
-    const dialog = showDialog(Words.title, later(contents));
+    const offer = new Offer(term, (outcome) => {
+      const line = h("p", { tabindex: -1 }, outcome);
+      offer.element.replaceWith(line);
+      line.focus();
+    });
+    const contents = api.idleJoins(term.teacher, joined).then((idle) => (idle.length > 0 ? offer.show(idle) : h("p", {}, Say.nobody(joined))));
+    showDialog(Words.title, later(contents));
   };
   return h("div", {}, h("button", { type: "button", class: "ql-b", click }, Words.fromHere));
 }
 
 export class FloodNotice {
   readonly element = h("section", { class: "ql-flood", "aria-label": Words.title, hidden: true });
+  readonly outcome = h("p", { class: "ql-flood-outcome", role: "status" });
   readonly #offer: Offer;
   /** The time of the last join that the teacher has called real. */
   readonly #accepted: Stored<number>;
@@ -73,23 +83,30 @@ export class FloodNotice {
       void this.update();
       closed();
     };
+    const removed = (outcome: string): void => {
+      setText(this.outcome, outcome);
+      closed();
+    };
     this.#accepted = new Stored(term.teacher.id, "real-joins");
-    this.#offer = new Offer(term, closed, h("button", { type: "button", class: "ql-b", click: accept }, Words.real));
+    this.#offer = new Offer(term, removed, h("button", { type: "button", class: "ql-b", click: accept }, Words.real));
     this.element.append(h("h2", {}, Words.notice), this.#offer.element);
   }
 
   async update(): Promise<void> {
-    const { overview, teacher } = this.term, since = floodStart(overview, this.#accepted.read() ?? 0);
-    const asked = JSON.stringify([since, joinsOf(overview).length, overview.requests.length, overview.homework, overview.meetings]);
+    const { overview, teacher } = this.term, found = floods(overview, this.#accepted.read() ?? 0);
+    const asked = JSON.stringify([found, joinsOf(overview).length, overview.requests.length, overview.homework, overview.meetings]);
     if (asked === this.#asked) return;
     this.#asked = asked;
-    const idle = since === undefined ? [] : await api.idleJoins(teacher, since).catch(() => undefined);
+    const idle = found.length === 0 ? [] : await api.idleJoins(teacher, Math.min(...found.map(({ since }) => since))).catch(() => undefined);
     if (asked !== this.#asked) return;
     if (!idle) {
       this.#asked = "";
       return;
     }
-    this.element.hidden = idle.length < noticeMin;
-    if (since !== undefined) this.#offer.show(since, idle);
+    const flood = found
+      .map(({ since, until }) => idle.filter(({ joined }) => joined >= since && joined <= until))
+      .find((rows) => rows.length >= noticeMin);
+    this.element.hidden = !flood;
+    if (flood) this.#offer.show(flood);
   }
 }
