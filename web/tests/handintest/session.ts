@@ -264,6 +264,14 @@ const cases: Record<string, (world: World) => Promise<void>> = {
     same([d.status, world.newest("Ada")], [Words.changed, "two"]);
   },
 
+  async "a device that is signed out learns that joining is closed"(world) {
+    const d = await ada(world), record = world.students.get("Ada");
+    if (record) record.key = "new";
+    world.locked = true;
+    await d.reload();
+    same([needsName(d.session), d.status, d.session.whyRevoked], [false, Words.keyRevoked, Words.revokedAndLocked]);
+  },
+
   async "another student's link changes nothing"(world) {
     const shared = await ada(world), bob = new Device(world), { key } = shared.link;
     bob.type("Bob's");
@@ -303,7 +311,7 @@ const cases: Record<string, (world: World) => Promise<void>> = {
     same(needsName(d.session), true);
     world.locked = true;
     await d.reload();
-    same([needsName(d.session), d.status], [false, Words.joinFirst]);
+    same([needsName(d.session), d.status], [false, Words.keyRevoked]);
     world.locked = false;
     await d.reload();
     await d.session.handIn("Ada");

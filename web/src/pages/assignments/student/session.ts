@@ -125,8 +125,8 @@ export class Session {
   get joinable(): boolean {
     const { about } = this;
     if (!about?.course) return true;
-    // A request that took effect can be repeated after the teacher has locked joining.
-    return Boolean(about.joinable) && (!about.locked || this.joiningAs !== undefined);
+    // After the teacher has locked joining, a request that took effect can be repeated, and a lost record can be reclaimed.
+    return Boolean(about.joinable) && (!about.locked || this.joiningAs !== undefined || (this.revoked && Boolean(this.#saved.recordLost)));
   }
 
   /** The name of a request to join that got no answer. */
@@ -139,7 +139,7 @@ export class Session {
   }
 
   get whyRevoked(): string {
-    if (!this.joinable) return Words.notAdmitted;
+    if (!this.joinable) return this.about?.locked ? Words.revokedAndLocked : Words.notAdmitted;
     return this.#saved.recordLost ? Words.recordLost : Words.revoked;
   }
 
@@ -302,7 +302,11 @@ export class Session {
     const lostKey = revoked && recordLost ? this.classKey : undefined;
     const key = joining && folded(joining.name) === folded(name) ? joining.key : (lostKey ?? this.env.newKey());
     this.#save({ joining: { name, key } });
-    const own = await this.#request((init) => this.env.api.join(this.id, name, key, init, text));
+    const own = await this.#request((init) => this.env.api.join(this.id, name, key, init, text)).catch((why: Refusal) => {
+      const { about } = this;
+      if (why.code === "locked" && about) this.#save({ about: { ...about, locked: true }, joining: undefined });
+      throw why;
+    });
     this.#accept(own, key);
     this.env.keepClassKey(own.about, key);
     this.#agree("");
@@ -397,6 +401,8 @@ export class Session {
       // Another tab may have opened the new link.
       if (this.env.store.read().me?.key === this.#saved.me?.key) this.#save(signedOut);
       else this.#saved = { ...this.#saved, ...signedOut };
+      // The refusal has no description, and the deadline or the lock may have changed since the stored one.
+      await this.#request((init) => this.env.api.about(this.id, init)).then((about) => this.#describe(about), () => undefined);
       throw { code: "pass", say: this.whyRevoked } satisfies Refusal;
     }
   }

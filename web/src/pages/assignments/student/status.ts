@@ -19,6 +19,10 @@ function lacksKey({ me, classKey, problem, revoked }: Session): boolean {
 /** Whether the student has to join with the class's code before they can hand in. */
 export const outsideClass = (session: Session): boolean => !session.joinable && lacksKey(session);
 
+/** Whether the student came by the assignment's link, and it admits no one. Someone who has asked with the class's code is not. */
+export const lockedOut = (session: Session): boolean =>
+  outsideClass(session) && Boolean(session.about?.locked) && (session.revoked || !session.classKey);
+
 /** Whether the student joins the class here, by giving a name. */
 export const needsName = (session: Session): boolean => session.joinable && lacksKey(session);
 
@@ -27,6 +31,7 @@ export function status(session: Session): Status {
   if (closed) return { text: closed === "gone" ? Words.gone : Words.elsewhere, tone: "fault" };
   if (attempt?.is === "sending") return { text: Words.sending, tone: "" };
   if (attempt?.is === "waiting") return { text: Words.waiting, tone: "fault" };
+  if (lockedOut(session)) return session.revoked ? { text: Words.keyRevoked, tone: "fault" } : { text: Words.joiningClosed, tone: "doubt" };
   if (outsideClass(session)) return { text: Words.joinFirst, tone: "doubt" };
   if (session.revoked) return { text: Words.keyRevoked, tone: "fault" };
   if (session.conflict) return { text: Words.twoVersions, tone: "doubt" };

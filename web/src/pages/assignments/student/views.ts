@@ -8,7 +8,7 @@ import type { Receipt } from "../api";
 import { receiptCode } from "../receipt-code";
 import { downloadWork } from "./download";
 import { lastSubmission, type Conflict, type Session } from "./session";
-import { explain, needsName, outsideClass, status } from "./status";
+import { explain, lockedOut, needsName, outsideClass, status } from "./status";
 
 export type View = "handIn" | "link" | "conflict" | "details" | "linkFailed";
 
@@ -79,6 +79,11 @@ function joinClass(c: Context, course: string): HTMLElement {
     buttons(next, downloadButton(c), closeButton(c)));
 }
 
+function joiningClosed(c: Context): HTMLElement {
+  const { revoked, whyRevoked } = c.session;
+  return page(Words.joiningClosed, alert(revoked ? whyRevoked : Words.locked), note(Words.workKept), buttons(downloadButton(c), closeButton(c)));
+}
+
 function handIn(c: Context): HTMLElement {
   const { session } = c, { attempt, about, me, work, pastDue } = session;
   if (attempt?.is === "received") return receipt(c, attempt.receipt);
@@ -90,6 +95,7 @@ function handIn(c: Context): HTMLElement {
   if (session.closed) return page(Words.notHandedIn, alert(Words.goneRefusal), note(Words.draftIntact), buttons(downloadButton(c), closeButton(c)));
   // Only the assignment's description tells whether a name is needed.
   if (!about && !session.problem) return page(Words.loading, buttons(closeButton(c)));
+  if (lockedOut(session)) return joiningClosed(c);
   if (about?.course && outsideClass(session)) return joinClass(c, about.course);
   if (session.conflict) return conflict(c, session.conflict, attempt && Words.stale);
   const refusal = attempt?.is === "refused" && attempt.why, lost = [me?.onTime, me?.late].filter((r) => r?.damaged);
@@ -98,7 +104,7 @@ function handIn(c: Context): HTMLElement {
     c.failure = "";
     void session.handIn(name);
   },
-  alert(c.failure || (refusal && !session.revoked ? explain(refusal) : "")),
+  alert(c.failure || (refusal && !(session.revoked && refusal.code === "pass") ? explain(refusal) : "")),
   refusal && note(Words.draftIntact),
   work.untouched() ? caution(Words.untouched) : work.borrowed?.() && caution(Words.borrowed),
   !refusal && review(c),
@@ -124,6 +130,7 @@ function link(c: Context): HTMLElement {
   const { session } = c, { about, key, problem, unsaved } = session;
   if (outsideClass(session)) return details(c);
   if (session.conflict) return conflict(c, session.conflict);
+  if (lockedOut(session)) return joiningClosed(c);
   if (!key && !needsName(session)) return page(Words.loading, buttons(closeButton(c)));
   if (!key) return form(c, "link", Words.otherDevice, Words.getLink, (name) => c.run(() => session.join(name).then(() => session.saveDraft())), alert(c.failure));
   // share/copy-button.ts handles the button, also where there is no Clipboard API.
