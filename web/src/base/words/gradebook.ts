@@ -63,6 +63,7 @@ export enum Words {
   mergedRows = "Merged into this row",
   undoMerge = "Undo merge",
   newLink = "New private link",
+  newLinkAbout = "If they have lost their link or device, give them a new link. It signs out their old devices.",
   sendNewLink = "Copy the new link now, and send it to this student only.",
   deleteStudent = "Delete student",
   showNamesFirst = "Turn off “Hide names” to rename, merge or delete a student.",
@@ -103,7 +104,7 @@ export const commentFor = (name: string): string => `Comment for ${name}`;
 export const commentNotSaved = (why: string): string => `A comment isn’t saved yet. ${why}`;
 export const joined = (name: string, ms: number): string => `${name}, joined ${format(ms, { dateStyle: "medium", timeStyle: "short" })}`;
 export const reconnect = (name: string, code: string): string =>
-  `If they have lost their link or device, have them press Join on this site, and enter ${code} and the name “${name}”. Then press “Same student” on the card that appears here.`;
+  `If they have lost their link or device, have them press Join on this site, and enter ${code} and the name “${name}”. On the card that appears here, press “Same student, lost phone” to sign out their old devices, or “Same student” to keep them.`;
 export const newLinkQuestion = (name: string): string =>
   `Create a new private link for ${name}? Their old link and devices will stop working. Their work and grades stay.`;
 export const lostReceipts = (n: number): string =>

@@ -47,7 +47,7 @@ function reconnection({ homework, overview: { id, name, code } }: Term, student:
     const { key } = await relink(joinable.key, student.student);
     fill(link, help(Words.sendNewLink), privateLinkButtons({ role: "student", id, key, name, code }));
   };
-  return h("div", {}, confirmed(Words.newLink, Say.newLinkQuestion(student.name), renew), link);
+  return h("div", {}, help(Words.newLinkAbout), confirmed(Words.newLink, Say.newLinkQuestion(student.name), renew), link);
 }
 
 export function studentControls(term: Term, row: Student): HTMLElement {
