@@ -9,14 +9,14 @@ import (
 
 // messagesTypeScript returns the message types of package classes or assignments. The table in the package comment lists
 // the verbs, and a verb's response is the result of its handler. The verb except is left out, because
-// package rooms responds to it with something else.
-func messagesTypeScript(m *model, folder, except string) ([]byte, error) {
+// package rooms responds to it with something else. classes is the folder of package classes.
+func messagesTypeScript(m *model, folder, classes, except string) ([]byte, error) {
 	s, err := m.source(folder)
 	if err != nil {
 		return nil, err
 	}
 	importing := &model{root: m.root, fset: m.fset, loaded: loadedPackages{s.Path(): s.Package}}
-	ofClasses, err := importing.source(classesFolder)
+	ofClasses, err := importing.source(classes)
 	if err != nil {
 		return nil, err
 	}

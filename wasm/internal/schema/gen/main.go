@@ -58,8 +58,8 @@ func generate(m *model) (map[string][]byte, error) {
 	var errGo, errRoom, errClasses, errAssignments error
 	files[goFile], errGo = goCode(m)
 	files[tsFolder+"room.ts"], errRoom = roomTypeScript(m)
-	files[tsFolder+"classes.ts"], errClasses = messagesTypeScript(m, classesFolder, "enter")
-	files[tsFolder+"assignments.ts"], errAssignments = messagesTypeScript(m, assignmentsFolder, "archive")
+	files[tsFolder+"classes.ts"], errClasses = messagesTypeScript(m, classesFolder, classesFolder, "enter")
+	files[tsFolder+"assignments.ts"], errAssignments = messagesTypeScript(m, assignmentsFolder, classesFolder, "archive")
 	errs := []error{errGo, errRoom, errClasses, errAssignments}
 	for name, values := range sharedFiles {
 		text, err := constantsTypeScript(m, values)

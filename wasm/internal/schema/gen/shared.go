@@ -30,7 +30,7 @@ var sharedFiles = map[string][]shared{
 		{name: "legendName", folder: "server/lesson/lessontest", goName: "legendName"},
 		{name: "namedLineKinds", folder: "server/lesson/lessontest", goName: "namedLineKinds"},
 	},
-	"room-end.ts": {
+	"../words/room-end.ts": {
 		{name: "plainEnd", folder: "server/rooms/wire", goName: "PlainEnd"},
 	},
 	"query-patterns.ts": {

@@ -52,7 +52,7 @@ func TestMessageTypes(t *testing.T) {
 		return outcome(messagesTypeScript(withPackage(t, "// Package p has these requests:\n//\n//\tVERB gets\n//\t"+verb+` [R]
 			package p
 			type (Store struct{}; Request struct{}; Inner struct{}; R struct{`+fields+`})
-			func (Store) HandIn(Request) (R, error)`), ".", ""))
+			func (Store) HandIn(any, Request) (R, error)`), ".", ".", ""))
 	}
 	for fields, want := range map[string]string{
 		`X float64 'json:"x"'`:                   "readonly x: number;",

@@ -1,6 +1,6 @@
 // The connection to the server of a room. It comes back by itself, and says honestly how it is.
 
-import { plainEnd } from "../../base/bridge/room-end";
+import { plainEnd } from "../../base/words/room-end";
 import { elapsed } from "./elapsed";
 import type { Bye, FromClient, FromServer } from "./frames";
 import type { Line, LineKind, Pass, Screen } from "./model";
