@@ -51,6 +51,9 @@ func (j *Journal) publish(m *message) (seq uint64, err error) {
 		}
 		if isRetry { // with the lock, an earlier try has either committed or failed
 			earlier, err := t.names(matching(LogBucket, m.room, ">").and(`attempt =`, attempt))
+			if err != nil {
+				return err
+			}
 			if len(earlier) > 0 {
 				t.committed = append(t.committed, j.lookAll)
 				seq, err = strconv.ParseUint(earlier[0], 10, 64)
