@@ -17,7 +17,6 @@ var promises = map[string]string{
 	"Network vs. clients": "TestATeamCannotExceedItsNetworkBudgetWithConcurrentActions",
 	"Challenge":           "TestTheTeacherSeesHowFarEverybodyIsAndOpensAnAttempt",
 	"Bring everyone here": "TestACodeLeadsToThePageThatShowsTheRoomNow",
-	"Assign":              "TestOnlyItsTeacherAndItsAuthorReachASubmission",
 	"End meeting":         "TestARoomThatHasEndedStillGivesItsLog TestAMeetingEndsWithoutItsTeacherAndKeepsItsRoomUntilItIsSaved",
 	"Switch device":       "TestATransferCodeWorksOnceAndRevokesTheOldPass",
 	"Reconnect a student": "TestAStudentWhoLostTheirDeviceRejoinsWithACodeFromTheTeacher",
@@ -32,7 +31,7 @@ var promises = map[string]string{
 	"A device gets out of sync": "TestTheFiguresOfARoomShowTheSameRun TestAScreenThatStillDiffersHasAReportThatIsJudgedNatively TestWhoseHashFewerHaveIsTold",
 
 	"An action takes effect":          "TestKilledAtAnyMomentNoActThatSomebodySawIsLostAndNoneCountsTwice",
-	"Rooms survive a server restart":  "TestWhoHasAnsweredAndTriedIsKnownAgainAfterARestart TestARoomOutlivesWhateverHappensToOneOfItsServers",
+	"Rooms survive a server restart":  "TestWhoHasAnsweredAndTriedIsKnownAgainAfterARestart TestRoomsAndAClassOutliveFaultsOfServersAndOfPostgreSQL",
 	"A room is deleted":               "TestARoomIsKeptForAWeekAfterItsLastVisitorAndThenGone",
 	"After a room ends":               "TestABrowserKeepsTheRunsOfTheLastFiveRoomsThatHaveEnded",
 	"There are no accounts, cookies":  "TestNoRoomResponseSetsACookie TestAPassOpensItsOwnRoomAlone TestNoPageNamesAnotherSite",

@@ -42,6 +42,11 @@ var exempt = map[string]string{
 	"web/tests/statictest":                        "the program is built in TestMain and recorded for the whole package",
 	"web/tests/crosstest":                         "the program is built in TestMain and recorded for the whole package",
 
+	"server/internal/storage/pgtest":                   "PostgreSQL reads only its temporary directory",
+	"server/rooms/journal":                             "the tests start only PostgreSQL and their own binary, on temporary directories",
+	"server/servertest/cluster":                        "the tests start only PostgreSQL and their own binary, on temporary directories",
+	"server/internal/storage/importer/cluster_test.go": "nats-server reads only files that the test wrote",
+
 	"server/rooms/released_record_test.go":         "it starts a binary only with -record, which disables the cache",
 	"server/rooms/course_server_test.go":           "it starts only its own binary, on a temporary directory",
 	"server/rooms/course_test.go":                  "mount, fallocate and tar work on temporary files",
