@@ -73,7 +73,7 @@ func (s storage) handInTime() ([]result, error) {
 	return compared("200 simultaneous hand-ins: CPU time", "ms", samples, 0.35), nil
 }
 
-// handInSyncs is a run of its own, because tracing costs CPU time.
+// handInSyncs is a separate run, because tracing costs CPU time.
 func (s storage) handInSyncs() ([]result, error) {
 	trace := func(build int) string { return filepath.Join(s.dir, fmt.Sprint("syncs-", build)) }
 	samples, err := s.handIns(func(build int) []string {

@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// A saving is a draft or a submission on its way into a student's record.
+// A saving is a draft or a submission that is being written to a student's record.
 type saving struct {
 	Store
 	request Request

@@ -24,7 +24,7 @@
 // with a name that no one else has entered there, while the class is open.
 //
 // Each change of a class or its homework is one transaction that holds the class's lock, so any number of servers can share a class.
-// Rooms are told afterward. If a crash comes first, the sweep has them forget a deleted student.
+// Rooms are notified afterward. If a crash comes first, the sweep has them forget a deleted student.
 //
 // # Requests
 //

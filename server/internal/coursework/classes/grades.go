@@ -22,7 +22,7 @@ type review struct {
 
 	// Set by combineReviews.
 	isLost      bool
-	lastRelease int64 // even that of a grade which a loss hides
+	lastRelease int64 // also counts a grade that a loss hides
 }
 
 // with combines the reviews of two of a student's rows: the later comment, and the later release.

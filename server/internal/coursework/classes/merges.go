@@ -63,7 +63,7 @@ func (c *class) hasUnexplainedLockout(id string) bool {
 	return c.rows[id].Lockout == byMerge && !c.merges.isLost(id)
 }
 
-// lostRows returns those of a student's rows whose keys the merges lock out.
+// lostRows returns a student's rows whose keys the merges lock out.
 func (c *class) lostRows(student string) []string {
 	return slices.DeleteFunc(c.RowsOf(student), func(id string) bool { return !c.merges.isLost(id) })
 }

@@ -79,7 +79,7 @@ func (c *class) hasPlaces(ctx context.Context, more int) error {
 	return err
 }
 
-// Admit makes a row a student of its own. It also lifts a lockout whose merge was lost.
+// Admit makes a row a separate student. It also lifts a lockout whose merge was lost.
 func (s Store) Admit(ctx context.Context, r Request) (Roster, error) {
 	return s.changeRoster(ctx, r, func(ctx context.Context, c *class) error {
 		return c.editRow(ctx, r.Student, func(asking *row) error {
