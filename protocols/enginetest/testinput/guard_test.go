@@ -29,6 +29,7 @@ var exempt = map[string]string{
 	"protocols/maelstrom/internal/host":           "the test node is built in TestMain and recorded for the whole package",
 	"protocols/realtest/internal/netns":           "make test-real does not use the cache",
 	"protocols/realtest/internal/runner":          "make test-real does not use the cache",
+	"web/tests/drafttest":                         "node reads only a bundle that esbuild built in process",
 	"web/tests/gradingtest":                       "node reads only a bundle that esbuild built in process",
 	"web/tests/handintest":                        "node reads only a bundle that esbuild built in process",
 	"web/tests/modeltest":                         "node reads only a bundle that esbuild built in process",

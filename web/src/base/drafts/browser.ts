@@ -28,5 +28,8 @@ export function attempt<T>(browser: Browser, use: (storage: Storage) => T): T | 
   }
 }
 
+/** Writes to the storage, and returns whether the browser allowed that. */
+export const succeeds = (browser: Browser, write: (storage: Storage) => void): boolean => attempt(browser, (storage) => (write(storage), true)) ?? false;
+
 export const keysWith = (storage: Storage, prefix: string): string[] =>
   Array.from({ length: storage.length }, (_, i) => storage.key(i) ?? "").filter((key) => key.startsWith(prefix));

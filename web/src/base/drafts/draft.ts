@@ -2,7 +2,7 @@
 //
 // A spell of typing makes one version. It ends with a pause, a checkpoint, a change from elsewhere, or a deletion of more than a typo.
 
-import { attempt, type Browser } from "./browser";
+import { attempt, succeeds, type Browser } from "./browser";
 import { currentPrefix, distinct, earlierPrefix, keep, readCurrent, readEarlier, removed, write, type Version } from "./versions";
 
 export const pauseMs = 10_000;
@@ -12,8 +12,9 @@ export const typoMax = 10;
 export class Draft {
   /** This tab's spell of typing: its latest text, and the latest one that was no deletion, unless that is kept already. */
   #typing: { readonly last: Version; readonly fullest: Version | undefined } | undefined;
-  /** What the browser refused to store. It lasts as long as the page, and the next save tries again. */
-  #unsaved: { readonly current: Version | undefined; readonly earlier: readonly Version[] } | undefined;
+  /** The change and the earlier versions that the browser refused to store. They last as long as the page, and the next save tries again. */
+  #unsaved: { readonly current: Version | undefined } | undefined;
+  #unkept: readonly Version[] = [];
   /** The stored text that this tab last wrote or reported. */
   #seen: string | undefined;
   readonly #name: string;
@@ -34,12 +35,12 @@ export class Draft {
 
   /** False while the browser refuses to store the latest change. The page must then say so. */
   get saved(): boolean {
-    return this.#unsaved === undefined;
+    return this.#unsaved === undefined && this.#unkept.length === 0;
   }
 
   /** Newest first, and without the current text. */
   get earlier(): Version[] {
-    const refused = this.#unsaved ? [...this.#unsaved.earlier, this.#stored ?? []].flat() : [], current = this.current?.text;
+    const refused = [this.#unkept, (this.#unsaved && this.#stored) ?? []].flat(), current = this.current?.text;
     return distinct([...refused, ...(attempt(this.browser, (storage) => readEarlier(storage, this.#name)) ?? [])]).filter((v) => v.text !== current);
   }
 
@@ -71,15 +72,16 @@ export class Draft {
 
   /** Adds a text to the earlier versions, such as another device's, and returns whether the browser stored it. */
   setAside(text: string): boolean {
-    const version = { text, at: this.browser.now() };
-    if (this.saved && attempt(this.browser, (storage) => (keep(storage, this.#name, [version]), true))) return true;
-    return this.#save(this.current, version);
+    const earlier = distinct([{ text, at: this.browser.now() }, ...this.#unkept]), stored = succeeds(this.browser, (storage) => keep(storage, this.#name, earlier));
+    this.#unkept = stored ? [] : earlier;
+    return stored;
   }
 
   #save(current: Version | undefined, displaced: Version | undefined): boolean {
-    const earlier = distinct([displaced ?? [], this.#unsaved?.earlier ?? []].flat()), stale = this.#unsaved && this.#stored;
-    const stored = attempt(this.browser, (storage) => (write(storage, this.#name, current, stale ? [...earlier, stale] : earlier), true)) ?? false;
-    this.#unsaved = stored ? undefined : { current, earlier };
+    const earlier = distinct([displaced ?? [], this.#unkept].flat()), stale = this.#unsaved && this.#stored;
+    const stored = succeeds(this.browser, (storage) => write(storage, this.#name, current, stale ? [...earlier, stale] : earlier));
+    this.#unsaved = stored ? undefined : { current };
+    this.#unkept = stored ? [] : earlier;
     if (stored) this.#seen = current?.text;
     return stored;
   }
@@ -90,7 +92,7 @@ export class Draft {
     return this.browser.watch(() => {
       const text = this.#stored?.text;
       // An unsaved text exists only on this page, so it stays there.
-      if (text === this.#seen || !this.saved) return;
+      if (text === this.#seen || this.#unsaved) return;
       this.#seen = text;
       this.checkpoint();
       listener(text);
@@ -102,6 +104,7 @@ export class Draft {
     const { current, earlier } = this;
     attempt(this.browser, (storage) => [currentPrefix, earlierPrefix].forEach((prefix) => storage.removeItem(prefix + this.#name)));
     this.#typing = this.#unsaved = this.#seen = undefined;
-    return () => attempt(this.browser, (storage) => (write(storage, this.#name, current, [this.#stored ?? [], earlier].flat()), true)) ?? false;
+    this.#unkept = [];
+    return () => succeeds(this.browser, (storage) => write(storage, this.#name, current, [this.#stored ?? [], earlier].flat()));
   }
 }
