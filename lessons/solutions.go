@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"path"
 	"slices"
+	"strconv"
 	"strings"
 )
 
@@ -13,6 +14,7 @@ import (
 //
 //	=== forgets-vote of reference-2      "of …" may be left out for reference.py
 //	# The vote is lost in a crash.
+//	# Breaks: rule 3                     the numbered rule of lab.md, if it breaks one and no other
 //	# Fails: crashes
 //	 class Server:                       a line that stays, as in a diff
 //	-    durable = ["term", "voted_for"]
@@ -27,6 +29,7 @@ type Solution struct {
 	Name, Code string
 	Of         string // the correct solution that it is an edit of; "" if it is correct itself
 	Fails      string // the first check that it fails
+	Breaks     int    // the only numbered rule of the task that it breaks, or 0
 	Changed    []int  // the lines of Code that were added, or that follow removed ones
 }
 
@@ -82,6 +85,11 @@ func applyEdit(edit string, earlier []Solution) (Solution, error) {
 	for lines = lines[1:]; len(lines) > 0 && strings.HasPrefix(lines[0], "#"); lines = lines[1:] {
 		if check, ok := strings.CutPrefix(lines[0], "# Fails: "); ok {
 			s.Fails = check
+		}
+		if rule, ok := strings.CutPrefix(lines[0], "# Breaks: "); ok {
+			if s.Breaks, _ = strconv.Atoi(strings.TrimPrefix(rule, "rule ")); s.Breaks < 1 {
+				return s, fmt.Errorf("expected a line such as \"# Breaks: rule 3\", not %q", lines[0])
+			}
 		}
 		code = append(code, codeLine{text: lines[0]})
 	}

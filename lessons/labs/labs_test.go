@@ -21,6 +21,8 @@ const (
 	secret    = "test"
 	fullMarks = 10
 	wrongMin  = 3 // wrong solutions of each lab
+
+	summaryMax = 450 // bytes of a failure's summary that the gradebook shows
 )
 
 var handler = regexp.MustCompile(`(?m)^( +)def (?:start|on_\w+|timer_\w+|do_\w+)\(.*\):.*\n`)
@@ -112,6 +114,9 @@ func testWrong(t *testing.T, l *lab.Lab, s lessons.Solution) {
 		t.Errorf("the replay doesn't fail:\n%s", r.Replay)
 	}
 	testExplained(t, r)
+	if s.Breaks > 0 && !slices.Contains(citedRules(r.Summary[:min(len(r.Summary), summaryMax)]), s.Breaks) {
+		t.Errorf("breaks rule %d, which the first %d bytes of its message don't cite: %s", s.Breaks, summaryMax, r.Summary)
+	}
 	if r.Added != "" {
 		testFailsWithAnySeeds(t, l, s.Code, *r.Check)
 	}

@@ -42,3 +42,14 @@ func (c *Check) summary() string {
 	}
 	return ""
 }
+
+// citing names the lab in each "(rule 3)" or "(rules 3 and 4)" of its advice, because the lab that includes it has other rules.
+func citing(lab, advice string) string {
+	pieces := strings.Split(advice, "(rule")
+	for i, piece := range pieces[1:] {
+		if numbers, rest, closed := strings.Cut(piece, ")"); closed && !strings.Contains(numbers, " of ") {
+			pieces[i+1] = numbers + " of " + lab + ")" + rest
+		}
+	}
+	return strings.Join(pieces, "(rule")
+}

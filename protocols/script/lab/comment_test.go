@@ -33,3 +33,20 @@ func TestAnAddedPartKeepsItsNoteAndLeavesTheOtherSeedsAlone(t *testing.T) {
 		}
 	}
 }
+
+func TestAnIncludedPartCitesTheRulesOfItsLab(t *testing.T) {
+	const run = "cluster script\n"
+	included := "test a 1 seeds 1\n# It votes (rule 3) and wins (rules 2 and 4), as before (rule 1 of z).\n" + run
+	text, err := Expand("test gate 1 seeds 1\n"+run+"test b 1 include a\n", func(string) (string, error) { return included, nil })
+	if err != nil {
+		t.Fatal(err)
+	}
+	l, err := Parse(text)
+	if err != nil {
+		t.Fatal(err)
+	}
+	const want = `This is the check "a" of the lab a. It votes (rule 3 of a) and wins (rules 2 and 4 of a), as before (rule 1 of z).`
+	if got := l.Checks[1].Advice; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

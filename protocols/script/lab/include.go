@@ -100,7 +100,8 @@ func (in include) load(read func(string) (string, error), depth int) (*included,
 			continue
 		}
 		for _, part := range c.parts() {
-			parts = append(parts, part.text("This is the check \""+c.Title+"\" of the lab "+in.lab+"."))
+			part.Advice = "This is the check \"" + c.Title + "\" of the lab " + in.lab + ". " + citing(in.lab, part.Advice)
+			parts = append(parts, part.text())
 		}
 	}
 	if len(parts) == 0 {
@@ -115,8 +116,8 @@ func (in include) load(read func(string) (string, error), depth int) (*included,
 	}, nil
 }
 
-// text writes a part out, from its method on, with a sentence before its advice.
-func (c *Check) text(origin string) string {
+// text writes a part out, from its method on.
+func (c *Check) text() string {
 	text := "search"
 	if c.Seeds > 0 {
 		text = "seeds " + strconv.Itoa(c.Seeds)
@@ -124,7 +125,7 @@ func (c *Check) text(origin string) string {
 	if c.Added != "" {
 		text += "\n# " + c.Added
 	}
-	text += "\n# " + strings.TrimSpace(origin+" "+c.Advice) + "\n" + c.Scenario + strings.TrimLeft(c.Generator, "\n")
+	text += "\n# " + strings.TrimSpace(c.Advice) + "\n" + c.Scenario + strings.TrimLeft(c.Generator, "\n")
 	for _, stage := range c.Stages {
 		text += stageBreak + "\n" + stage
 	}
