@@ -133,7 +133,7 @@ func testExplained(t *testing.T, r *lab.Result) {
 
 // testFailsWithAnySeeds requires that the added parts of a check are fixed cases, which catch a bug without a lucky seed.
 func testFailsWithAnySeeds(t *testing.T, l *lab.Lab, program string, c lab.Check) {
-	added := slices.DeleteFunc(slices.Clone(c.Also), func(part lab.Check) bool { return part.Added == "" })
+	added := slices.DeleteFunc(append([]lab.Check{c}, c.Also...), func(part lab.Check) bool { return part.Added == "" })
 	added[0].Also = added[1:]
 	only := *l
 	only.Checks = []lab.Check{l.Checks[0], added[0]} // without the last check, all seeds are derived from the secret

@@ -18,8 +18,12 @@ type Program struct {
 
 // Generated is a run whose scenario is written while it runs.
 type Generated interface {
-	// Do carries out one more line of the scenario. The first is the cluster line.
+	// Do carries out one more line of the scenario. The first is the cluster line, and another one starts a new run.
 	Do(line string) error
+	// Explain sets the sentence that a failed expectation is reported with.
+	Explain(text string)
+	// Now returns the time of the run.
+	Now() Time
 	// Advance lets a millisecond pass, and reports whether anything happened in it.
 	Advance() (bool, error)
 	// Goal returns the current value of a goal, which is written as on an expect line.

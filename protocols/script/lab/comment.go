@@ -21,6 +21,12 @@ func isAddedNote(line string) bool {
 	return added && hasReason && len(date) == len(time.DateOnly) && strings.Trim(date, "0123456789-") == ""
 }
 
+// addedOn returns the start of a part's note, "Added 2027-01-04", or "" for an original part.
+func (c *Check) addedOn() string {
+	date, _, _ := strings.Cut(c.Added, ":")
+	return date
+}
+
 // summary returns the statements in a part's advice, without its questions, which are hints. If there are none, it has the title.
 func (c *Check) summary() string {
 	var statements, sentence []string

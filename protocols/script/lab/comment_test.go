@@ -17,7 +17,9 @@ func TestASummaryHasTheStatementsOfTheAdviceOrElseTheTitle(t *testing.T) {
 
 func TestAnAddedPartKeepsItsNoteAndLeavesTheOtherSeedsAlone(t *testing.T) {
 	const run, note = "cluster script\n", "Added 2027-01-04: it was missed."
-	included := "test a 1 seeds 1\n" + run + "also seeds 1\n# " + note + "\n" + run + "also seeds 1\n# Added values: all count.\n" + run
+	const newer = "Added 2027-01-08: so was this."
+	included := "test a 1 seeds 1\n# " + newer + "\n" + run + "also seeds 1\n" + run + "also seeds 1\n# " + note + "\n" + run +
+		"also seeds 1\n# Added values: all count.\n" + run
 	text, err := Expand("test gate 1 seeds 1\n"+run+"test b 1 include a\n", func(string) (string, error) { return included, nil })
 	if err != nil {
 		t.Fatal(err)
@@ -27,7 +29,7 @@ func TestAnAddedPartKeepsItsNoteAndLeavesTheOtherSeedsAlone(t *testing.T) {
 		t.Fatal(err)
 	}
 	b := &l.Checks[1]
-	for i, want := range []struct{ seeds, added string }{{"b", ""}, {"b/added", note}, {"b/1", ""}} {
+	for i, want := range []struct{ seeds, added string }{{"b/added/1", newer}, {"b", ""}, {"b/added", note}, {"b/1", ""}} {
 		if seeds, added := b.seedName(i), b.parts()[i].Added; seeds != want.seeds || added != want.added {
 			t.Errorf("part %d: got %q and %q, want %+v", i, seeds, added, want)
 		}

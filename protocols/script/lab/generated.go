@@ -12,7 +12,8 @@ import (
 
 // Limits of a generated scenario.
 const (
-	generatedLinesMax = 1000
+	generatedLinesMax = 1000 // of one run
+	generatedRunsMax  = 200
 	waitedMax         = 600_000 // milliseconds, of all calls of wait
 )
 
@@ -29,9 +30,10 @@ type generated struct {
 	*run    // nil before the cluster line
 	grading *Grading
 
-	seed, draws   uint64
-	lines, waited int
-	err           error // why the generator was ended, unless the run failed
+	seed, draws         uint64
+	runs, lines, waited int
+	explanation         string
+	err                 error // why the generator was ended, unless the run failed
 }
 
 // overlay returns the shared code followed by a generator, which stays on its lines.
@@ -57,6 +59,7 @@ func (g *generated) finish(err error) (*run, error) {
 	case g.err != nil:
 		return nil, g.err
 	case g.run != nil && !g.runner.OK():
+		g.run.explanation = g.explanation
 		return g.run, nil
 	case err == nil && g.run == nil:
 		return nil, say.Errorf("its generator wrote no cluster line")
@@ -76,7 +79,16 @@ func (g *generated) Global() *engine.Global {
 	return g.runner.Recording().Head().Global()
 }
 
+func (g *generated) Explain(text string) { g.explanation = text }
+
+func (g *generated) Now() engine.Time { return g.runner.Recording().Head().Now() }
+
 func (g *generated) Do(line string) error {
+	if g.run != nil && strings.HasPrefix(line, "cluster ") {
+		if err := g.discard(); err != nil {
+			return err
+		}
+	}
 	if g.lines++; g.lines > generatedLinesMax {
 		return say.Errorf("the scenario is too long (limit %d lines)", generatedLinesMax)
 	}
@@ -95,6 +107,18 @@ func (g *generated) Do(line string) error {
 		g.run = nil
 	}
 	return g.stop(line, err)
+}
+
+// discard ends a run that has not failed, so that the next one starts with another seed.
+func (g *generated) discard() error {
+	if g.runs++; g.runs == generatedRunsMax {
+		return say.Errorf("too many cluster lines (limit %d)", generatedRunsMax)
+	}
+	if g.grading.work += g.run.work(); g.grading.Exhausted() {
+		return errOver
+	}
+	g.run, g.lines, g.seed = nil, 0, engine.Mix(g.seed+1)>>32
+	return nil
 }
 
 func (g *generated) Advance() (bool, error) {

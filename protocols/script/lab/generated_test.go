@@ -83,6 +83,25 @@ def scenario():
 	}
 }
 
+func TestAGeneratorMeasuresInOneRunAndFailsInAnother(t *testing.T) {
+	const checks = gate + `test fast 1 seeds 1
+def round_trip():
+    do("cluster script nodes=1 client=1 latency=10ms..20ms\ncommand c1 add n=1")
+    wait(lambda: goal("acknowledged"), 100)
+    return now()
+def scenario():
+    times = [round_trip() for _ in range(30)]
+    assert 20 <= min(times) < max(times) <= 41
+    explain(f"{len(times)} calls were slow.")
+    do("cluster script nodes=1 client=1\nexpect acknowledged = 1")
+`
+	_, g := grade(t, checks, read(t, "counter.py"), "a")
+	r := g.Results[1]
+	if !strings.HasPrefix(r.Text, "30 calls were slow. `expect acknowledged = 1` failed at 0") || strings.Count(r.Replay, "\n") != 2 {
+		t.Errorf("%+v", r)
+	}
+}
+
 func TestAGeneratorsErrorQuotesItsLine(t *testing.T) {
 	for body, want := range map[string]string{
 		`do("cluster script"); do("crash n9")`:           "`crash n9`",
@@ -90,6 +109,9 @@ func TestAGeneratorsErrorQuotesItsLine(t *testing.T) {
 		`do("cluster script"); nodes(Server)[0].missing`: "nodes(Server)[0].missing` with your program: AttributeError",
 		`wait(lambda: False, 1)`:                         "wait needs a cluster line first",
 		`undefined()`:                                    "`undefined()` with your program: name 'undefined' is not defined",
+		`while 1: do("cluster script")`:                  "too many cluster lines (limit 200)",
+		`now()`:                                          "now needs a cluster line first",
+		`explain(1)`:                                     "explain takes a sentence, not int",
 		`pass`:                                           "wrote no cluster line",
 		"do('cluster script')\n    while 1: do('run 1ms')": "limit 1000 lines",
 	} {

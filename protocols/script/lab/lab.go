@@ -5,6 +5,7 @@
 package lab
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -50,13 +51,13 @@ type Check struct {
 // parts returns the check itself and its further parts.
 func (c *Check) parts() []Check { return append([]Check{*c}, c.Also...) }
 
-// seedName returns the name that the seeds of part i are derived from. Added parts are numbered separately, so that adding one leaves
-// the runs of the original parts as they were.
+// seedName returns the name that the seeds of part i are derived from. Added parts are numbered separately and by date, so that adding
+// one leaves the runs of the older parts as they were.
 func (c *Check) seedName(i int) string {
 	parts, name, earlier := c.parts(), c.Name, 0
 	added := parts[i].Added != ""
-	for _, part := range parts[:i] {
-		if (part.Added != "") == added {
+	for k, part := range parts {
+		if (part.Added != "") == added && cmp.Or(strings.Compare(part.addedOn(), parts[i].addedOn()), k-i) < 0 {
 			earlier++
 		}
 	}

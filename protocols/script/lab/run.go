@@ -3,6 +3,7 @@ package lab
 import (
 	"slices"
 	"strconv"
+	"strings"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
@@ -26,8 +27,9 @@ type runs struct {
 
 // A run is a scenario with one seed.
 type run struct {
-	script *scenario.Script
-	runner *scenario.Runner
+	script      *scenario.Script
+	runner      *scenario.Runner
+	explanation string // what its generator says about a failed expectation
 }
 
 func (g *Grading) runsOf(part *Check, source string) (_ *runs, err error) {
@@ -86,7 +88,7 @@ func (r *runs) start(i int) (*run, error) {
 
 func begin(s *scenario.Script) (*run, error) {
 	runner, err := s.Start(scenario.Main, nil)
-	return &run{s, runner}, err
+	return &run{script: s, runner: runner}, err
 }
 
 func withSeed(s *scenario.Script, seed uint64) *scenario.Script {
@@ -117,5 +119,7 @@ func (s *run) failure() *failure {
 		}
 	}
 	o := outcomes[slices.IndexFunc(outcomes, func(o scenario.Outcome) bool { return !o.OK })]
-	return unmet(s.script, rec, o)
+	f := unmet(s.script, rec, o)
+	f.text = strings.TrimSpace(s.explanation + " " + f.text)
+	return f
 }

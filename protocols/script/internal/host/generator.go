@@ -10,6 +10,7 @@ import (
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/script/internal/interp"
 	"quorumlab/protocols/script/internal/program"
+	"quorumlab/protocols/script/internal/value"
 )
 
 // generatorName is the function that writes a scenario.
@@ -26,10 +27,12 @@ func (r *runtime) Generator(source string) (generate func(engine.Generated) erro
 	defer catchProgramError(&err)
 	g := &generator{machine: r.load(r.Params, nil)}
 	g.interp.Extend(g.draw, starlark.StringDict{
-		"do":     g.function("do", `do("line")`, 1, g.do),
-		"wait":   g.function("wait", "wait(condition, milliseconds)", 2, g.wait),
-		"goal":   g.function("goal", `goal("name")`, 1, g.goal),
-		"choose": g.function("choose", "choose(options)", 1, g.choose),
+		"do":      g.function("do", `do("line")`, 1, g.do),
+		"wait":    g.function("wait", "wait(condition, milliseconds)", 2, g.wait),
+		"goal":    g.function("goal", `goal("name")`, 1, g.goal),
+		"choose":  g.function("choose", "choose(options)", 1, g.choose),
+		"now":     g.function("now", "now()", 0, g.now),
+		"explain": g.function("explain", `explain("sentence")`, 1, g.explain),
 	})
 	above := strings.Count(r.Protocol.Program.Source, "\n")
 	located := func(err error) error {
@@ -68,7 +71,7 @@ func (g *generator) function(name, usage string, arguments int, run func(starlar
 			return nil, say.Errorf("TypeError: expected %s", usage)
 		case g.run == nil:
 			return nil, say.Errorf("%s can only be called while %s runs", name, generatorName)
-		case g.global == nil && (name == "wait" || name == "goal"):
+		case g.global == nil && (name == "wait" || name == "goal" || name == "now"):
 			return nil, say.Errorf("%s needs a cluster line first", name)
 		}
 		return run(args)
@@ -127,6 +130,19 @@ func (g *generator) goal(args starlark.Tuple) (starlark.Value, error) {
 		return nil, err
 	}
 	return starlark.MakeInt64(n), g.interp.Charge(callCost)
+}
+
+func (g *generator) now(starlark.Tuple) (starlark.Value, error) {
+	return starlark.MakeInt64(int64(g.run.Now()) / int64(engine.Millisecond)), nil
+}
+
+func (g *generator) explain(args starlark.Tuple) (starlark.Value, error) {
+	text, ok := args[0].(starlark.String)
+	if !ok {
+		return nil, say.Errorf("TypeError: explain takes a sentence, not %s", interp.TypeName(args[0]))
+	}
+	g.run.Explain(value.Shorten(string(text), printMax))
+	return starlark.None, nil
 }
 
 func (g *generator) choose(args starlark.Tuple) (starlark.Value, error) {
