@@ -65,7 +65,7 @@ func TestALostGradeIsReportedByNameUntilItIsReleasedAgain(t *testing.T) {
 	comment := func(text string) { c.do("comment", classes.Request{Homework: id, Student: laptop.row, Comment: text}) }
 	c.release(id, ben, classes.Score{Of: 10})
 	c.work("hand-in", id, laptop, "first")
-	comment("Withdrawn")
+	comment("On the first")
 	c.release(id, laptop, classes.Score{SHA256: sha("first"), Points: 3, Of: 10})
 	c.do("merge", classes.Request{Student: phone.row, Into: laptop.row})
 	c.work("hand-in", id, phone, "second")
@@ -75,7 +75,8 @@ func TestALostGradeIsReportedByNameUntilItIsReleasedAgain(t *testing.T) {
 	c = c.losing("grade." + phone.row + "." + id)
 
 	c.reports("“Echo” are lost for Ana Pérez.")
-	wantJSON(t, "her review", asMember[map[string]classes.Review](c, c.Key, "reviews", classes.Request{Homework: id})[laptop.row], "{}")
+	left := c.reviewOf(id, laptop)
+	wantJSON(t, "her review", []any{left.Released, left.Comment, byAttempt(left.Comments)}, `[null,"",["1 On the first"]]`)
 	comment("See me")
 	c.reports("“Echo” are lost for Ana Pérez.")
 	wantJSON(t, "her grade, and what is to review", []any{c.grade(laptop), c.overview().Homework[0].ToReview}, "[null,1]")

@@ -174,9 +174,10 @@ func TestAClassRefusesWhatIsOverItsLimits(t *testing.T) {
 	pass := c.start()
 	c.seat(ben)
 	wantJSON(t, "a long name", c.results(pass).People[1].Name, jsonOf(strings.Repeat("é", 25)+" O."))
+	c.work("hand-in", id, ben, "work")
 	over("comment", classes.Request{Homework: id, Student: ben.row, Comment: strings.Repeat("x", classes.CommentMax+1)})
 	for _, size := range []int{130 << 10, 513 << 10} {
-		over("release", classes.Request{Homework: id, Scores: map[string]classes.Score{ben.row: {Replay: strings.Repeat("x", size)}}})
+		over("release", classes.Request{Homework: id, Scores: map[string]classes.Score{ben.row: {SHA256: sha("work"), Replay: strings.Repeat("x", size)}}})
 	}
 	for i := range classes.HomeworkMax - 1 {
 		c.do("assign", classes.Request{Work: classload.Work, Due: c.TermEnds + int64(i)})

@@ -130,7 +130,8 @@ func losses(path string, got, want any) (found []string) {
 	case map[string]any:
 		members, _ := got.(map[string]any)
 		for name, value := range want {
-			if name != "now" && name != "deletesMax" { // these follow the server's clock and flags, and are not stored
+			// These are not stored. They follow the server's clock and flags, or are a hash of responses that may gain members.
+			if name != "now" && name != "deletesMax" && name != "revision" {
 				found = append(found, losses(path+"."+name, members[name], value)...)
 			}
 		}

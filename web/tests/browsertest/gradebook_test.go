@@ -105,6 +105,10 @@ func TestAGradebookSavesAMeetingAndReleasesGradesFromItsPrivateLink(t *testing.T
 	p.insert("Ben!")
 	passesAxe(t, p)
 	press("thead", "Release 1 grade")
+	const card = `.ql-grade > div')?.textContent`
+	preview := get[string](p, `document.querySelector('dialog `+card)
+	p.must("the panel has the same preview", `document.querySelector('aside `+card+` === `+text(preview))
+	passesAxe(t, p)
 	press("dialog", "Release 1 grade")
 	p.until("the grade is released", `document.querySelector('thead .good:not([hidden])')`)
 	type grade struct {
@@ -116,6 +120,7 @@ func TestAGradebookSavesAMeetingAndReleasesGradesFromItsPrivateLink(t *testing.T
 	if len(home.Homework) != 1 || home.Homework[0].Grade != (grade{8, "Close, Ben!"}) {
 		t.Errorf("Ben sees %+v", home)
 	}
+	open(t, "/classes/"+c.ID+"/home#student="+ben, phone).until("Ben sees the preview", `document.querySelector('`+card+` === `+text(preview))
 
 	p.run(`document.querySelector('h1').remove(); location.assign('/assignments/` + lab.ID + `/results')`)
 	arrive()

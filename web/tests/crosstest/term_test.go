@@ -215,6 +215,8 @@ func TestAClassKeepsOneCodeAndOneRowPerStudentAcrossMeetingsAndDevices(t *testin
 	teacher.clicks(`[...document.querySelectorAll('tbody td')].find(cell => cell.textContent === '8 of 10')`)
 	teacher.types("aside textarea", "Send each request once.")
 	teacher.presses("Release 2 grades")
+	teacher.sees("This is what each student will see.")
+	teacher.clicks(query("dialog .ql-b.main"))
 	teacher.sees("Released")
 	teacher.seesRows("Ana Ribeiro|came|came|10 of 10", "Ben Okafor|came|came|8 of 10, with a comment")
 	ana.entersCode(server, code)

@@ -2,9 +2,11 @@
 
 import type { Receipt, Roster } from "../../src/pages/assignments/api";
 import type { Overview, Review, SavedColumn, Score } from "../../src/clients/class-client/model";
+import { countedSubject, subjectsOf, textOn, withText, type Subject } from "../../src/pages/gradebook/comments";
 import { HomeworkColumn } from "../../src/pages/gradebook/homework-column";
 import { totalColumn } from "../../src/pages/gradebook/meeting-columns";
-import { releaseBatches } from "../../src/pages/gradebook/release";
+import { afterRelease } from "../../src/pages/gradebook/preview";
+import { batchesOf, type Standing } from "../../src/pages/gradebook/release";
 import { byStudent, savedColumn, totalOf } from "../../src/pages/gradebook/saved-columns";
 import { Term } from "../../src/pages/gradebook/term";
 import { changedParts, graderVersion } from "../../src/pages/grading/changes";
@@ -13,9 +15,14 @@ import { Turns } from "../../src/pages/grading/turns";
 import { csvOf } from "../../src/pages/results/csv";
 import { pollSection, type Poll } from "../../src/pages/results/room/polls";
 import { tableOf } from "../../src/pages/results/rows";
+import { feedbackOf } from "../../src/pages/student/feedback";
 
 function same(what: string, got: unknown, want: unknown): void {
   if (JSON.stringify(got) !== JSON.stringify(want)) throw new Error(`${what}: got ${JSON.stringify(got)}, want ${JSON.stringify(want)}`);
+}
+
+function fail(what: string): never {
+  throw new Error(`${what} is missing`);
 }
 
 let seed = 84;
@@ -76,11 +83,11 @@ const rosterOf = (w: number): Roster => ({
   }),
 });
 
-type Body = Record<"id" | "meeting" | "homework" | "student" | "comment", string> & { scores: Record<string, Score> };
-const requests: string[] = [], sent: [string, number, string][] = [];
+type Body = Record<"id" | "meeting" | "homework" | "student" | "sha256" | "comment", string> & { scores: Record<string, Score> };
+const requests: string[] = [], sent: [string, number | null, string][] = [];
 let refusesComments = false;
 
-function serve(verb: string, { id, meeting, homework, student, comment, scores }: Body): unknown {
+function serve(verb: string, { id, meeting, homework, student, sha256: hash, comment, scores }: Body): unknown {
   const stored = reviews[Number(homework)] ?? {};
   requests.push(verb);
   switch (verb) {
@@ -94,14 +101,14 @@ function serve(verb: string, { id, meeting, homework, student, comment, scores }
     }
     case "comment":
       if (refusesComments) return { error: { code: "down", say: "Down." } };
-      stored[student] = { ...stored[student], comment };
+      stored[student] = { ...stored[student], comments: withText(stored[student]?.comments ?? [], { sha256: hash }, comment) };
       return {};
     case "release":
       same("a release has at most 50 grades", Object.keys(scores).length <= 50, true);
       for (const [to, score] of Object.entries(scores)) {
-        const text = stored[to]?.comment ?? "";
-        stored[to] = { comment: text, released: { ...score, at: 2, comment: text } };
-        sent.push([to, score.points, text]);
+        const comments = (stored[to]?.comments ?? []).map((c) => ({ ...c, released: c.text, at: 2 }));
+        stored[to] = { comments, ...(score.sha256 && { released: { ...score, at: 2 } }) };
+        sent.push([to, score.sha256 ? score.points : null, textOn(comments, score.sha256)]);
       }
       return {};
     default: return { spec };
@@ -184,21 +191,37 @@ same("requests to open", requests.splice(0).length, 28 + 2 * 12);
 await term.refresh();
 same("requests of a quiet poll", requests, ["overview"]);
 
-// One student hands in again, one gets a comment, and one who handed in nothing gets a comment too.
+// One student hands in again while the teacher comments on their work, one gets a comment, and one who handed in nothing gets a comment too.
 const [first = []] = work, [record] = term.homework, idOf = (i: number): string => students[i]?.student ?? "";
 const [redone = 0, praised = 0] = first.flatMap((own, i) => (own && own.points < 10 ? [i] : [])), missing = first.lastIndexOf(undefined);
+const standingOf = (id: string): Standing => record?.standings().find(({ student }) => student.student === id) ?? fail(id);
+const counted = (id: string): Subject => countedSubject(standingOf(id).student), wasReading = counted(idOf(redone));
 first[redone] = { points: 10, late: false };
 refusesComments = true;
-record?.drafts.type(idOf(praised), "=Good work Lee");
-record?.drafts.type(idOf(missing), "See me");
+record?.drafts.type(idOf(redone), wasReading, "You never retry");
+record?.drafts.type(idOf(praised), counted(idOf(praised)), "=Good work Lee");
+record?.drafts.type(idOf(missing), counted(idOf(missing)), "See me");
 same("a release without its comments", await releaseAll(), []);
 same("its problem", record?.problem, "A comment isn’t saved yet. Down.");
 refusesComments = false;
+
+/** The points, the comment beside them, and the other comments. */
+function previewOf(id: string): unknown[] {
+  const { grade, comment, otherComments } = feedbackOf(afterRelease(record?.homework ?? fail("the homework"), standingOf(id), 5));
+  return [grade?.points, comment, otherComments.map(({ text }) => text)];
+}
+same("the previews", [redone, praised, missing].map((i) => previewOf(idOf(i))),
+  [[10, null, ["You never retry"]], [first[praised]?.points, "=Good work Lee", []], [null, null, ["See me"]]]);
+const { student: resubmitter, comments: earlier } = standingOf(idOf(redone));
+same("what the teacher can comment on", subjectsOf(resubmitter, earlier, wasReading).map((s) => s.sha256), ["10", wasReading.sha256]);
 same("a release of changes", await releaseAll(),
-  [[idOf(redone), 10, ""], [idOf(praised), first[praised]?.points, "=Good work Lee"], [idOf(missing), 0, "See me"]]);
+  [[idOf(redone), 10, ""], [idOf(praised), first[praised]?.points, "=Good work Lee"], [idOf(missing), null, "See me"]]);
 same("a release after that", await releaseAll(), []);
 checkCSV();
 same("a comment stays text", csv(false).includes(",'=Good work Lee,"), true);
+same("comments in the file", ["See me", "You never retry"].map((text) => csv(false).includes(text)), [true, false]);
+const storedZero = { sha256: "", points: 0, of: 8, at: 1 };
+same("a zero that only delivered a comment", feedbackOf({ id: "", work: "", title: "", created: 0, due: 1, grade: storedZero }).grade, undefined);
 same("a name while names are hidden", csv(true).includes("Lee"), false);
 
 // After an upgrade, released grades stay, and the teacher is offered those that differ. Older releases stored no gradedWith.
@@ -221,7 +244,7 @@ same("the regrades", offered(), perfect);
 same("a reason", changedParts(regrade.released, regrade.grade), [{ heading: "check: 10 → 0.", reason: "Added. It must. It didn't." }]);
 same("the notice", new HomeworkColumn(upgraded).summary(true).problem?.startsWith(`${perfect.length} released grades would`), true);
 checkCSV();
-upgraded.drafts.type(kept, "Fine");
+upgraded.drafts.type(kept, { sha256: "10" }, "Fine");
 same("a release after an upgrade", await releaseAll(), [[kept, 10, "Fine"]]);
 await term.refresh();
 same("the regrades after a comment", offered(), perfect);
@@ -242,9 +265,9 @@ same("an unchecked claim", written && totalOf([{ ...written, cells: { s0: { verd
   { right: 0, of: 1, unchecked: true });
 
 // Large grades are split into requests, and cut down only if one is too large by itself.
-const large = releaseBatches(rosterOf(0).students.filter((s) => s.onTime).slice(0, 20).map((student, i) => {
+const large = batchesOf(rosterOf(0).students.filter((s) => s.onTime).slice(0, 20).map((student, i) => {
   const part = { title: "", passed: false, points: 0, of: 1, text: "é".repeat(i ? 1 : 200_000), replay: "r".repeat(90_000) };
-  return { student, grade: { points: 0, of: 1, note: "", parts: [part] }, comment: "", review: undefined };
+  return { student, grade: { points: 0, of: 1, note: "", parts: [part] }, comments: [], review: undefined };
 }));
 const bytes = (value: unknown): number => new Blob([JSON.stringify(value)]).size, scores = large.flatMap((batch) => Object.values(batch));
 same("within the limits", [large.every((batch) => bytes(batch) < 500_000), scores.every((score) => bytes(score) < 120 << 10)], [true, true]);

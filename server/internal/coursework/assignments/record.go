@@ -19,6 +19,8 @@ type record struct {
 	Draft    *version `json:"draft,omitempty"`
 	Lost     bool     `json:"lost,omitempty"` // the store lost the record before this one, and nothing has been handed in since
 
+	Replaced []Receipt `json:"replaced,omitempty"` // the last few submissions that were replaced, which a comment can still be about
+
 	student string
 	texts   []string // the texts that the stored record names
 

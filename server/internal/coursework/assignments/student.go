@@ -87,9 +87,9 @@ func placeSubmission(a assignment, rec *record, v version) {
 	}
 	v.Attempt = rec.Attempts
 	if v.Late {
-		rec.Late = &v
+		rec.replace(&rec.Late, &v)
 	} else {
-		rec.OnTime = &v
+		rec.replace(&rec.OnTime, &v)
 	}
 }
 

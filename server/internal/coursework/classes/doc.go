@@ -10,7 +10,7 @@
 //	meeting.M     its topics, times and attendance; M is its room's ID
 //	column.M.N    the results of one poll, round or challenge, by row, compressed with gzip
 //	homework.H    says that assignment H belongs to the class, and changes with its grades
-//	grade.R.H     the teacher's comment, and the released grade
+//	grade.R.H     the teacher's comments, and the released grade
 //	regrade.R.H   says that the store lost that grade, until it is released again
 //
 // Work, answers and grades belong to rows, and are combined when they are read. A merge is therefore one write, which moves nothing and
@@ -19,6 +19,9 @@
 // For example, Ben joins on his laptop and later on his phone, which makes two rows, R1 and R2. The teacher merges R2 into R1, and
 // the document merges records just that. Ben is now the student R1 on both devices, with the poll answers and the homework of both
 // rows. After unmerge, each row has its own again.
+//
+// A comment belongs to one submission, which it names by its hash, or stands alone. It stays when that submission is replaced. A release
+// shows a student all of their comments, and a grade only if they have handed something in.
 //
 // A class can also be made with one assignment, by that package's request create. Students can then join by the assignment's link too,
 // with a name that no one else has entered there, while the class is open.
@@ -55,7 +58,7 @@
 //	save-meeting  teacher   meeting columns headline    {}, if that many columns are stored
 //	assign        teacher   work due                    [Homework]
 //	reviews       teacher   homework                    a [Review] by student
-//	comment       teacher   homework student comment    {}
+//	comment       teacher   homework student comment    {}. It can also send the sha256 of the submission that it is about
 //	release       teacher   homework scores             {}
 //
 // POST /rooms starts a meeting. All requests but create and new-code can be repeated without further effect.

@@ -5,7 +5,7 @@ import (
 	"context"
 	"errors"
 	"reflect"
-	"unicode/utf8"
+	"slices"
 
 	"quorumlab/server/internal/coursework/assignments"
 	"quorumlab/server/rooms/journal"
@@ -16,27 +16,36 @@ func gradeName(row, homework string) string { return "grade." + row + "." + home
 // A review is the document of a Review. It belongs to the row that handed in the work, so that undoing a wrong merge never shows one
 // student's program to another.
 type review struct {
-	Review
-	Commented int64 `json:"commented,omitempty"` // when Comment was written
-	AfterLoss bool  `json:"afterLoss,omitempty"` // Comment was written while the student's grade was lost
+	Released *Grade   `json:"released,omitempty"` // stored without its comment
+	Comments comments `json:"comments,omitempty"`
 
-	// Set by combineReviews.
-	isLost      bool
-	lastRelease int64 // also counts a grade that a loss hides
+	// Only in the documents that upgradeComments converts.
+	OldComment string `json:"comment,omitempty"`
+	OldWritten int64  `json:"commented,omitempty"`
+
+	lastRelease int64 // set by combineReviews; it also counts comments, and a grade that a loss hides
 }
 
-// with combines the reviews of two of a student's rows: the later comment, and the later release.
-func (r review) with(other review) review {
-	if other.Commented > r.Commented {
-		r.Comment, r.Commented, r.AfterLoss = other.Comment, other.Commented, other.AfterLoss
+func (r review) releasedAt() int64 { return cmp.Or(r.Released, &Grade{}).At }
+
+// grade returns the released grade with the released comment on the same submission, or nil.
+func (r review) grade() *Grade {
+	if r.Released == nil {
+		return nil
 	}
-	if other.releasedAt() > r.releasedAt() {
-		r.Released = other.Released
-	}
-	return r
+	grade := *r.Released
+	grade.Comment = r.Comments.on(grade.SHA256).Released
+	return &grade
 }
 
-func (r Review) releasedAt() int64 { return cmp.Or(r.Released, &Grade{}).At }
+// lastRelease returns the time of the last release of the grade or a comment, or 0.
+func (r Review) lastRelease() int64 {
+	last := cmp.Or(r.Released, &Grade{}).At
+	for _, c := range r.Comments {
+		last = max(last, c.At)
+	}
+	return last
+}
 
 func (c *class) review(ctx context.Context, homework, student string) (review, error) {
 	rows, stored := c.RowsOf(student), map[string]review{}
@@ -47,41 +56,57 @@ func (c *class) review(ctx context.Context, homework, student string) (review, e
 			return review{}, err
 		}
 	}
-	lost, err := c.lostGrades(ctx)
-	return combineReviews(homework, rows, stored, lost), err
+	return c.combineReviews(ctx, homework, rows, stored)
 }
 
-// combineReviews returns the review of a student's rows. A lost one may have replaced the others, so they don't take its place.
-func combineReviews(homework string, rows []string, stored map[string]review, lost map[gradeID]bool) (all review) {
+// combineReviews returns the review of a student's rows: the latest grade, and the latest comment on each submission. A lost grade may
+// have replaced the others, so they don't take its place.
+func (c *class) combineReviews(ctx context.Context, homework string, rows []string, stored map[string]review) (all review, _ error) {
 	for _, row := range rows {
-		all = all.with(stored[row])
-		all.isLost = all.isLost || lost[gradeID{row, homework}]
+		own := stored[row]
+		if err := c.upgradeComments(ctx, homework, row, &own); err != nil {
+			return review{}, err
+		}
+		if own.releasedAt() > all.releasedAt() {
+			all.Released = own.Released
+		}
+		all.lastRelease = max(all.lastRelease, own.releasedAt())
+		for _, written := range own.Comments {
+			written.row = row
+			all.lastRelease = max(all.lastRelease, written.At)
+			if written.Written >= all.Comments.on(written.SHA256).Written {
+				all.Comments.set(written)
+			}
+		}
 	}
-	all.lastRelease = all.releasedAt()
-	if all.isLost {
+	lost, err := c.lostGrades(ctx)
+	if slices.ContainsFunc(rows, func(row string) bool { return lost[gradeID{row, homework}] }) {
 		all.Released = nil
 	}
-	if all.isLost && !all.AfterLoss {
-		all.Comment = ""
-	}
-	return all
+	return all, err
 }
 
 // reviews returns the members' reviews without their replays, each of which contains a whole program.
 func (c *class) reviews(ctx context.Context, homework string, members []assignments.Member) (map[string]Review, error) {
-	stored, errRead := readAll[review](ctx, c, gradeName("*", homework))
-	lost, errLost := c.lostGrades(ctx)
+	stored, err := readAll[review](ctx, c, gradeName("*", homework))
+	if err != nil {
+		return nil, err
+	}
 	reviews := map[string]Review{}
 	for _, m := range members {
-		all := combineReviews(homework, m.Rows, stored, lost)
-		if all.Released != nil {
-			all.Released.Replay = ""
+		all, err := c.combineReviews(ctx, homework, m.Rows, stored)
+		if err != nil {
+			return nil, err
 		}
-		if all.Review != (Review{}) {
-			reviews[m.Student] = all.Review
+		listed := Review{Released: all.grade(), Comments: all.Comments.forTeacher()}
+		if grade := listed.Released; grade != nil {
+			listed.HasReplay, grade.Replay = grade.Replay != "", ""
+		}
+		if listed.Released != nil || listed.Comments != nil {
+			reviews[m.Student] = listed
 		}
 	}
-	return reviews, errors.Join(errRead, errLost)
+	return reviews, nil
 }
 
 // taughtHomework reads the request's class for the teacher, if the request's homework belongs to it.
@@ -98,11 +123,20 @@ func (s Store) taughtHomework(r Request) loader {
 // Reviews returns the comments and released grades of one assignment, by student.
 func (s Store) Reviews(ctx context.Context, r Request) (map[string]Review, error) {
 	return view(ctx, s, s.taughtHomework(r), func(c *class, ctx context.Context) (map[string]Review, error) {
-		members, err := c.Members(ctx)
-		if err != nil {
+		members, errRoster := c.Members(ctx)
+		work, errWork := c.assignments().Submissions(ctx, r.Homework)
+		if err := errors.Join(errRoster, errWork); err != nil {
 			return nil, err
 		}
-		return c.reviews(ctx, r.Homework, members)
+		reviews, err := c.reviews(ctx, r.Homework, members)
+		for _, student := range work.Students {
+			listed := reviews[student.Student]
+			if i := slices.IndexFunc(listed.Comments, func(c Comment) bool { return c.SHA256 == countedHash(student) }); i >= 0 {
+				listed.Comment = listed.Comments[i].Text
+				reviews[student.Student] = listed
+			}
+		}
+		return reviews, err
 	})
 }
 
@@ -124,33 +158,14 @@ func (c *class) editReview(ctx context.Context, homework, row string, edit func(
 	if err := cmp.Or(ignore(err, journal.ErrNothing), c.store.Space.SpaceInReserve(documentMax)); err != nil {
 		return err
 	}
+	if err := c.upgradeComments(ctx, homework, row, &stored); err != nil {
+		return err
+	}
 	edit(&stored)
 	return c.put(ctx, gradeName(row, homework), stored)
 }
 
-// Comment stores the comment for a student's next release.
-func (s Store) Comment(ctx context.Context, r Request) (done struct{}, _ error) {
-	return done, s.update(ctx, r.ID, s.taughtHomework(r), func(ctx context.Context, c *class) error {
-		if utf8.RuneCountInString(r.Comment) > CommentMax {
-			return errComment
-		}
-		work, before, err := c.graded(ctx, r.Homework, r.Student)
-		if err != nil {
-			return err
-		}
-		row := cmp.Or(work.OnTime, work.Late, &assignments.Receipt{Row: r.Student}).Row
-		err = c.editReview(ctx, r.Homework, row, func(stored *review) {
-			stored.Comment, stored.AfterLoss = r.Comment, before.isLost
-			stored.Commented = max(c.now(), before.Commented+1)
-		})
-		if err != nil {
-			return err
-		}
-		return c.keepHomework(ctx, r.Homework)
-	})
-}
-
-// Release shows grades and their comments to the students. If it refuses one, it releases none.
+// Release shows students their grades and all of their comments. If it refuses one, it releases none.
 func (s Store) Release(ctx context.Context, r Request) (done struct{}, _ error) {
 	return done, s.update(ctx, r.ID, s.taughtHomework(r), func(ctx context.Context, c *class) error {
 		if len(r.Scores) > scoresMax {
@@ -168,11 +183,11 @@ func (s Store) Release(ctx context.Context, r Request) (done struct{}, _ error) 
 	})
 }
 
-// release stores a student's grade, unless they have that grade already.
+// release shows a student their comments and, if the score is for a submission, their grade.
 func (c *class) release(ctx context.Context, homework, student string, score Score) error {
 	work, before, err := c.graded(ctx, homework, student)
 	submission := submissionWith(work, score.SHA256)
-	nothingToGrade := score.SHA256 == "" && cmp.Or(work.OnTime, work.Late) == nil
+	nothingToGrade := score.SHA256 == "" && countedHash(work) == ""
 	switch {
 	case err != nil:
 		return err
@@ -180,30 +195,30 @@ func (c *class) release(ctx context.Context, homework, student string, score Sco
 		return errPoints
 	case submission == nil && !nothingToGrade:
 		return errReplaced
+	case nothingToGrade && score.Points > 0:
+		return errNoWork
+	}
+	at := max(c.now(), before.lastRelease+1)
+	if err := c.forgetLostGrades(ctx, homework, student); err != nil {
+		return err
+	}
+	if err := c.releaseComments(ctx, homework, before.Comments, at); err != nil {
+		return err
+	}
+	if nothingToGrade || hasScore(before.Released, score) {
+		return nil
+	}
+	return c.editReview(ctx, homework, submission.Row, func(stored *review) { stored.Released = &Grade{Score: score, At: at} })
+}
+
+// hasScore reports whether releasing a score would leave a grade as it is.
+func hasScore(grade *Grade, score Score) bool {
+	if grade == nil {
+		return false
 	}
 	if len(score.Parts) == 0 {
 		score.Parts = nil // as it is read back
 	}
-	if old := before.Released; old != nil && score.Replay == "" { // Reviews omits replays, so a new comment comes without one
-		withReplay := score
-		withReplay.Replay = old.Replay
-		if reflect.DeepEqual(withReplay, old.Score) {
-			score = withReplay
-		}
-	}
-	grade := &Grade{Score: score, At: before.releasedAt(), Comment: before.Comment}
-	if reflect.DeepEqual(grade, before.Released) {
-		return nil
-	}
-	grade.At = max(c.now(), before.lastRelease+1)
-	if err := c.forgetLostGrades(ctx, homework, student); err != nil {
-		return err
-	}
-	row := cmp.Or(submission, &assignments.Receipt{Row: student}).Row
-	return c.editReview(ctx, homework, row, func(stored *review) {
-		stored.Released = grade
-		if before.isLost { // an older comment on another row must not return either
-			stored.Comment, stored.Commented, stored.AfterLoss = before.Comment, before.Commented+1, false
-		}
-	})
+	score.Replay = cmp.Or(score.Replay, grade.Replay) // Reviews omits replays, so a new comment comes without one
+	return reflect.DeepEqual(score, grade.Score)
 }

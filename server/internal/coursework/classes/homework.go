@@ -162,7 +162,13 @@ func (c *class) ownHomework(ctx context.Context, h Homework, student string) (Ow
 		return OwnHomework{}, err
 	}
 	at := func(r *assignments.Receipt) int64 { return cmp.Or(r, &assignments.Receipt{}).At }
-	own := OwnHomework{Homework: h, Drafted: at(work.Draft), OnTime: at(work.OnTime), Late: at(work.Late), Grade: review.Released}
+	own := OwnHomework{Homework: h, Drafted: at(work.Draft), OnTime: at(work.OnTime), Late: at(work.Late), Grade: review.grade(),
+		Comments: review.Comments.forStudent()}
+	for _, r := range []*assignments.Receipt{work.OnTime, work.Late} {
+		if r != nil {
+			own.Submissions = append(own.Submissions, Submission{SHA256: r.SHA256, Attempt: r.Attempt, At: r.At, Late: r == work.Late})
+		}
+	}
 	if own.Grade == nil {
 		return own, nil
 	}
@@ -178,6 +184,11 @@ func (c *class) ownHomework(ctx context.Context, h Homework, student string) (Ow
 
 func (c *class) receipts(ctx context.Context, homework, student string) (assignments.Own, error) {
 	return c.assignments().Receipts(ctx, homework, assignments.Member{Student: student, Rows: c.RowsOf(student)})
+}
+
+// countedHash returns the hash of the submission that is graded, or "" if there is none.
+func countedHash(work assignments.Student) string {
+	return cmp.Or(work.OnTime, work.Late, &assignments.Receipt{}).SHA256
 }
 
 // submissionWith returns a student's submission with that hash, or nil.

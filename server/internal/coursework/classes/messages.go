@@ -32,6 +32,7 @@ type Request struct {
 	Due      int64            `json:"due,omitempty"`
 	Homework string           `json:"homework,omitempty"`
 	Comment  string           `json:"comment,omitempty"`
+	SHA256   *string          `json:"sha256,omitempty"` // the comment's submission, or "" for none; by default, the one that counts
 	Scores   map[string]Score `json:"scores,omitempty"` // by student
 }
 
@@ -156,7 +157,7 @@ type HomeworkStatus struct {
 
 // A Score is a grade as the teacher releases it.
 type Score struct {
-	SHA256 string  `json:"sha256"` // of the submission; "" if there is none
+	SHA256 string  `json:"sha256"` // of the submission; "" if there is none, which releases only comments
 	Points float64 `json:"points"`
 	Of     float64 `json:"of"`
 	Parts  []Part  `json:"parts,omitempty"`
@@ -176,18 +177,30 @@ type Part struct {
 	Text   string  `json:"text"`
 }
 
-// A Grade is a released Score. Only another release changes it.
+// A Grade is a released Score. Only another release changes it. One without a SHA256 is from an earlier version, and is no score.
 type Grade struct {
 	Score
 	At       int64  `json:"at"`
-	Comment  string `json:"comment,omitempty"`
+	Comment  string `json:"comment,omitempty"`  // the released comment on the same submission
 	Withheld bool   `json:"withheld,omitempty"` // Parts, Note and Replay are left out until the deadline
+}
+
+// A Comment is about one submission, or stands alone. It implies no score.
+type Comment struct {
+	SHA256   string `json:"sha256"`             // of the submission, which may have been replaced; "" if it stands alone
+	Attempt  int    `json:"attempt,omitempty"`  // of the submission, if known
+	HandedIn int64  `json:"handedIn,omitempty"` // the time of the submission, if known
+	Text     string `json:"text"`               // the teacher gets the latest text, and the student the released one
+	Released string `json:"released,omitempty"` // for the teacher: the text that the student sees
+	At       int64  `json:"at,omitempty"`       // when it was last released
 }
 
 // A Review is what the teacher has said about one student's homework.
 type Review struct {
-	Comment  string `json:"comment,omitempty"`  // for the next release
-	Released *Grade `json:"released,omitempty"` // without its replay
+	Comment   string    `json:"comment,omitempty"` // the text of the comment on the submission that counts or, without one, on none
+	Comments  []Comment `json:"comments,omitempty"`
+	Released  *Grade    `json:"released,omitempty"` // without its replay
+	HasReplay bool      `json:"hasReplay,omitempty"`
 }
 
 // A State says whether a row is in the class.
@@ -225,4 +238,15 @@ type OwnHomework struct {
 	Late          int64  `json:"late,omitempty"`
 	Grade         *Grade `json:"grade,omitempty"`
 	GradedAttempt int    `json:"gradedAttempt,omitempty"` // 0 if a newer submission has replaced the graded one
+
+	Submissions []Submission `json:"submissions,omitempty"` // the on-time one, and then the late one; the first is graded
+	Comments    []Comment    `json:"comments,omitempty"`    // all that are released
+}
+
+// A Submission is a version that a student has handed in.
+type Submission struct {
+	SHA256  string `json:"sha256"`
+	Attempt int    `json:"attempt"`
+	At      int64  `json:"at"`
+	Late    bool   `json:"late"`
 }

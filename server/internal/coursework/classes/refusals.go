@@ -51,9 +51,11 @@ var (
 var (
 	errTeacherKey = refusal(http.StatusForbidden, "pass", "Only the teacher can do this. This private link is incomplete or has been "+
 		"replaced. Open the latest one, or ask the site administrator for a new one.")
-	errNotAdmitted = refusal(http.StatusForbidden, "pass", "Your teacher has not admitted you to this class.")
-	errNotLive     = refusal(http.StatusNotFound, "no meeting", "This class is not meeting now.")
-	errReplaced    = refusal(http.StatusConflict, "stale", "A student has handed in new work since it was graded. Release the grades again.")
+	errNotAdmitted  = refusal(http.StatusForbidden, "pass", "Your teacher has not admitted you to this class.")
+	errNotLive      = refusal(http.StatusNotFound, "no meeting", "This class is not meeting now.")
+	errReplaced     = refusal(http.StatusConflict, "stale", "A student has handed in new work since it was graded. Release the grades again.")
+	errNoSubmission = refusal(http.StatusConflict, "stale",
+		"The version that this comment is about is not among this student's submissions. Move the text to another version.")
 
 	errClassName  = malformed("Enter a name for the class, of at most %d visible characters.", assignments.NameMax)
 	errTermPast   = malformed("The end of the term has already passed. Choose a later date.")
@@ -66,6 +68,7 @@ var (
 	errUnsaved    = malformed("Some of this meeting's columns are not stored yet. Save them again.")
 	errNoHomework = malformed("This class has no such homework.")
 	errPoints     = malformed("A grade's points must be between 0 and its maximum.")
+	errNoWork     = malformed("A student without a submission can get a comment, but no points.")
 
 	errTermLong = limit("A term can last at most a year. Choose an earlier date, and create a new class for the next term.")
 	errKeptLong = limit("The deletion date can be postponed by up to a year. Choose an earlier date, and extend it again later.")
@@ -87,7 +90,7 @@ var (
 	errNotAssigned = refusal(http.StatusNotFound, "malformed", "This student is not in the assignment.")
 	errTaken       = refusal(http.StatusConflict, "taken", "That name is already in use in this assignment. If it’s you, open your private link, "+
 		"or ask your teacher for a new one. If it’s a classmate, add an initial to your name.")
-	errLookalike = refusal(http.StatusConflict, "taken", "This name looks too much like that of someone who has already joined. "+
+	errLookalike = refusal(http.StatusConflict, "taken", "This name looks too much like a classmate’s. "+
 		"Add your surname or student number. If you joined before, open your private link.")
 	errLocked = refusal(http.StatusForbidden, "locked", "Your teacher has closed this assignment to new students. Ask them to unlock it.")
 )

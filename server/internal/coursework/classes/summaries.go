@@ -111,7 +111,7 @@ func (c *class) summarize(ctx context.Context, id string, members []assignments.
 	status := HomeworkStatus{Homework: h, Revision: hex.EncodeToString(hash(string(state))[:8])}
 	for _, student := range students {
 		grade := cmp.Or(reviews[student.Student].Released, &Grade{})
-		status.Released = max(status.Released, grade.At)
+		status.Released = max(status.Released, reviews[student.Student].lastRelease())
 		counts := cmp.Or(student.OnTime, student.Late)
 		if counts == nil {
 			continue

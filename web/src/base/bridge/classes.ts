@@ -69,14 +69,31 @@ export interface Column {
   readonly cells: Readonly<Record<string, Cell>>;
 }
 
+/** A Comment is about one submission, or stands alone. It implies no score. */
+export interface Comment {
+  /** of the submission, which may have been replaced; "" if it stands alone */
+  readonly sha256: string;
+  /** of the submission, if known */
+  readonly attempt?: number;
+  /** the time of the submission, if known */
+  readonly handedIn?: number;
+  /** the teacher gets the latest text, and the student the released one */
+  readonly text: string;
+  /** for the teacher: the text that the student sees */
+  readonly released?: string;
+  /** when it was last released */
+  readonly at?: number;
+}
+
 /** Created is a new class with its teacher's key. */
 export interface Created extends About {
   readonly key: string;
 }
 
-/** A Grade is a released Score. Only another release changes it. */
+/** A Grade is a released Score. Only another release changes it. One without a SHA256 is from an earlier version, and is no score. */
 export interface Grade extends Score {
   readonly at: number;
+  /** the released comment on the same submission */
   readonly comment?: string;
   /** Parts, Note and Replay are left out until the deadline */
   readonly withheld?: boolean;
@@ -155,6 +172,10 @@ export interface OwnHomework extends Homework {
   readonly grade?: Grade;
   /** 0 if a newer submission has replaced the graded one */
   readonly gradedAttempt?: number;
+  /** the on-time one, and then the late one; the first is graded */
+  readonly submissions?: readonly Submission[];
+  /** all that are released */
+  readonly comments?: readonly Comment[];
 }
 
 /** A Part is one check or question of a Score. */
@@ -192,6 +213,8 @@ export interface Request {
   readonly due?: number;
   readonly homework?: string;
   readonly comment?: string;
+  /** the comment's submission, or "" for none; by default, the one that counts */
+  readonly sha256?: string;
   /** by student */
   readonly scores?: Readonly<Record<string, Score>>;
 }
@@ -205,10 +228,12 @@ export interface Results {
 
 /** A Review is what the teacher has said about one student's homework. */
 export interface Review {
-  /** for the next release */
+  /** the text of the comment on the submission that counts or, without one, on none */
   readonly comment?: string;
+  readonly comments?: readonly Comment[];
   /** without its replay */
   readonly released?: Grade;
+  readonly hasReplay?: boolean;
 }
 
 /** A Roster lists the students in the order in which they joined. */
@@ -230,7 +255,7 @@ export interface Row {
 
 /** A Score is a grade as the teacher releases it. */
 export interface Score {
-  /** of the submission; "" if there is none */
+  /** of the submission; "" if there is none, which releases only comments */
   readonly sha256: string;
   readonly points: number;
   readonly of: number;
@@ -260,6 +285,14 @@ export interface Status {
 export interface Student extends Row {
   /** each can be separated again */
   readonly merged?: readonly Row[];
+}
+
+/** A Submission is a version that a student has handed in. */
+export interface Submission {
+  readonly sha256: string;
+  readonly attempt: number;
+  readonly at: number;
+  readonly late: boolean;
 }
 
 /** A Topic is something that a meeting covered. */

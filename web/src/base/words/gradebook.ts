@@ -43,12 +43,24 @@ export enum Words {
   deleteJoinableQuestion = "Delete this assignment and all of its students’ work? If the class has no other homework and no meetings, it is deleted too. This can’t be undone.",
   notYet = "not yet",
   comment = "comment",
-  sentWithGrade = "sent with the grade",
+  sentOnRelease = "sent when you release",
+  commentSubject = "What the comment is about",
+  noSubmission = "About no submission",
+  onTimeVersion = "on time",
+  lateVersion = "late",
+  replacedVersion = "replaced",
+  earlierVersion = "About an earlier version",
+  handedInMeanwhile = "Another version counts now. This comment stays with the one that you were reading.",
+  studentSees = "What the student sees",
+  studentWillSee = "What the student will see",
+  commentWithdrawn = "Your comment will disappear from their page.",
+  releaseAbout = "This is what each student will see.",
+  showNamesToRelease = "Turn off “Hide names” to check what each student will see, and release it.",
   saving = "Saving…",
   saved = "Saved",
   unreleased = "The student can’t see this grade yet.",
   commentUnreleased = "The grade is released, but not your latest comment.",
-  earlyRelease = "The deadline hasn’t passed, so students get only their score and your comment. They get the details and the replay after the deadline.",
+  earlyRelease = "The deadline hasn’t passed, so each student will see only what is shown here. They get the details and the replay after the deadline.",
   regradeAbout = "The checks or the grader have changed since you released these grades. Students keep them unless you release the new ones.",
   keepReleased = "Keep released grades",
   showNamesToReview = "Turn off “Hide names” to review the changed grades.",
@@ -97,7 +109,12 @@ export const total = (right: number, of: number): string => `${right} of ${of} r
 export const due = (kind: string, ms: number, past: boolean): string => (past ? `${kind} · was due ${day(ms)}` : `${kind} · due ${weekday(ms)}`);
 export const graded = (n: number, of: number): string => `${n} of ${of} graded`;
 export const gradedAndMissing = (n: number, missing: number): string => `${n} graded, ${missing} missing`;
-export const release = (n: number): string => `Release ${n} ${plural(n, "grade", "grades")}`;
+export function release(grades: number, comments: number): string {
+  const counts = [grades > 0 && plural(grades, "1 grade", `${grades} grades`), comments > 0 && plural(comments, "1 comment", `${comments} comments`)];
+  return `Release ${counts.filter(Boolean).join(" and ")}`;
+}
+export const onVersion = (attempt: number, state: string, ms: number): string =>
+  `About attempt ${attempt} (${state}), ${format(ms, { month: "short", day: "numeric", hour: "numeric", minute: "2-digit" })}`;
 export const released = (ms: number): string => `Released ${day(ms)}`;
 export const notReleased = (why: string): string => `Not all grades were released. ${why}`;
 export const commentFor = (name: string): string => `Comment for ${name}`;

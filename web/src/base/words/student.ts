@@ -35,7 +35,9 @@ export enum Words {
   lesson = "Lesson",
   design = "Design exercise",
 
-  grades = "Grades",
+  grades = "Grades and comments",
+  commentOnly = "Comment",
+  lateScore = "late",
   new = "New",
   teacher = "Your teacher",
   passed = "Passed: ",
@@ -49,7 +51,12 @@ export enum Words {
   yourAnswers = "Your answers",
   yourDesign = "Your design",
   openHomework = "Open the homework",
-  superseded = "You have handed in a newer version, which isn’t graded yet.",
+  superseded = "This grade is for an earlier version. The one that counts isn’t graded yet.",
+  replaced = "You have replaced this version with a newer one.",
+  counts = "This version counts.",
+  doesNotCount = "This version doesn’t count, but your teacher can see it.",
+  onlyLate = "Your teacher decides whether late work counts.",
+  onEarlier = "Your teacher, on an earlier version",
   loading = "Loading…",
 
   otherDevice = "Work on another device",
@@ -62,7 +69,9 @@ export enum Words {
 export const due = (kind: string, time: string, past: boolean): string => `${kind} · ${past ? "was due" : "due"} ${time}`;
 export const drafted = (time: string): string => `Draft saved ${time}`;
 export const changedSince = (time: string): string => `Your changes from ${time} aren’t handed in`;
-export const handedIn = (time: string, late: boolean): string => `Handed in ${late ? "late" : "on time"}, ${time}`;
+export const handedIn = (time: string, late: boolean, attempt: number): string =>
+  `Handed in ${late ? "late" : "on time"}, ${time}, attempt ${attempt}.`;
+export const onVersion = (attempt: number, time: string): string => `Your teacher, on attempt ${attempt} from ${time}`;
 export const outOf = (points: number): string => ` of ${points}`;
 export const withheld = (time: string): string => `The details and any failing run appear after the deadline, ${time}.`;
 export const signedIn = (name: string, digits: string): string => `${name} · device number ${digits}`;

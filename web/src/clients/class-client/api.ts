@@ -72,9 +72,9 @@ export const assign = (teacher: ClassKey, work: string, due: number): Promise<Ho
 /** By student ID. */
 export const reviews = (teacher: ClassKey, homework: string): Promise<Readonly<Record<string, Review>>> =>
   send("reviews", teacher, { homework });
-/** Stores a comment of at most 2,000 characters. The student sees it after the next release. */
-export const comment = (teacher: ClassKey, homework: string, student: string, text: string): Promise<unknown> =>
-  send("comment", teacher, { homework, student, comment: text });
+/** Stores a comment of at most 2,000 characters on a submission or, if sha256 is "", on none. The student sees it after the next release. */
+export const comment = (teacher: ClassKey, homework: string, student: string, sha256: string, text: string): Promise<unknown> =>
+  send("comment", teacher, { homework, student, sha256, comment: text });
 /**
  * Releases grades, by student ID, with the stored comments: at most 50 grades and 500 kB in a request, and 120 KiB in a grade. It is
  * refused with the code stale if one is for a submission that has been replaced.

@@ -3,22 +3,33 @@
 import { reasonOf } from "../results/detail";
 import * as Say from "../../base/words/gradebook";
 import { Words } from "../../base/words/results";
+import type { Subject } from "./comments";
+
+export interface CommentDraft {
+  readonly student: string;
+  readonly subject: Subject;
+  readonly text: string;
+}
 
 /** The pause in typing after which a comment is saved, in ms. */
 const saveDelay = 800;
 
 export class CommentDrafts {
-  /** By student ID. A draft stays here until the server has exactly its text. */
-  readonly unsaved = new Map<string, string>();
+  /** By student and subject. A draft stays here until the server has exactly its text. */
+  readonly unsaved = new Map<string, CommentDraft>();
   problem: string | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
   /** Saves run one at a time, so that an older text can't overtake a newer one. */
   #saving = Promise.resolve();
 
-  constructor(private readonly store: (student: string, text: string) => Promise<void>, private readonly changed: () => void) {}
+  constructor(private readonly store: (draft: CommentDraft) => Promise<void>, private readonly changed: () => void) {}
 
-  type(student: string, text: string): void {
-    this.unsaved.set(student, text);
+  of(student: string): CommentDraft[] {
+    return [...this.unsaved.values()].filter((draft) => draft.student === student);
+  }
+
+  type(student: string, subject: Subject, text: string): void {
+    this.unsaved.set(`${student} ${subject.sha256}`, { student, subject, text });
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => void this.flush(), saveDelay);
   }
@@ -33,10 +44,10 @@ export class CommentDrafts {
   async #save(): Promise<void> {
     if (this.unsaved.size === 0 && !this.problem) return;
     let problem: string | undefined;
-    for (const [student, text] of this.unsaved) {
+    for (const [key, draft] of this.unsaved) {
       try {
-        await this.store(student, text);
-        if (this.unsaved.get(student) === text) this.unsaved.delete(student);
+        await this.store(draft);
+        if (this.unsaved.get(key) === draft) this.unsaved.delete(key);
       } catch (e) {
         problem = Say.commentNotSaved(reasonOf(e, Words.actionFailed));
       }

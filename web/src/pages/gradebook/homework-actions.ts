@@ -3,7 +3,6 @@
 import { deleteAssignment } from "../assignments/api";
 import { studentsLink } from "../assignments/teacher/links";
 import { archiveButton, deadlineForm, help } from "../assignments/teacher/settings";
-import { ClassDialog } from "../../assembly/class-ui/class-dialog";
 import { siteAddress } from "../../clients/class-client/site-address";
 import { h, setAttr, setText } from "../../base/dom/dom";
 import { drawSign, icon } from "../../drawing/draw/icon";
@@ -12,8 +11,10 @@ import { showDialog } from "../../assembly/room/title-row";
 import { Words as Assign } from "../../base/words/assign";
 import * as Say from "../../base/words/gradebook";
 import { Words } from "../../base/words/gradebook";
-import type { HomeworkRecord, Regrade } from "./homework-record";
+import type { HomeworkRecord } from "./homework-record";
 import { showRegrades } from "./regrade-dialog";
+import type { Standing } from "./release";
+import { releaseLabel, showRelease } from "./release-dialog";
 
 const moreSign = "M10 4V5M10 9.5V10.5M10 15V16";
 
@@ -25,7 +26,6 @@ export class HomeworkActions {
   readonly #deadline = h("button", { type: "button", class: "ql-as-link", click: () => this.#manage() }, Assign.changeDeadline);
   readonly #more = h("button", { type: "button", class: "ql-b quiet", title: Assign.manage, click: () => this.#manage() }, drawSign(moreSign));
   readonly element = h("div", { class: "ql-column-actions" }, this.#release, this.#review, this.#released, this.#deadline, this.#more);
-  #past = false;
 
   constructor(
     private readonly record: HomeworkRecord, private readonly refresh: () => Promise<void>, private readonly namesHidden: () => boolean,
@@ -34,14 +34,13 @@ export class HomeworkActions {
     setAttr(this.#more, "aria-label", Say.about(Assign.manage, record.homework.title));
   }
 
-  update(releasable: number, regraded: number, past: boolean): void {
-    const { released } = this.record.homework;
+  update(pending: readonly Standing[], regraded: number, past: boolean): void {
+    const { released } = this.record.homework, releasable = pending.length;
     if (releasable === 0 && document.activeElement === this.#release) this.#more.focus();
     if (regraded === 0 && document.activeElement === this.#review) this.#more.focus();
-    this.#past = past;
     setText(this.#review, Say.review(regraded));
     this.#review.hidden = regraded === 0;
-    setText(this.#release, Say.release(releasable));
+    setText(this.#release, releaseLabel(pending));
     setText(this.#date, released ? Say.released(released) : "");
     this.#release.classList.toggle("main", past);
     this.#release.hidden = releasable === 0;
@@ -51,25 +50,16 @@ export class HomeworkActions {
 
   #pressRelease(): void {
     if (this.#release.hasAttribute("aria-disabled")) return;
-    if (this.#past) {
-      void this.#send();
-      return;
-    }
-    const dialog = new ClassDialog();
-    const buttons = [dialog.cancel, h("button", { class: "ql-b main" }, this.#release.textContent)];
-    dialog.show(this.record.homework.title, [h("p", {}, Words.earlyRelease)], buttons, () => {
-      dialog.close();
-      void this.#send();
-    });
+    showRelease(this.record, this.namesHidden(), (shown) => void this.#send(shown));
   }
 
   #pressReview(): void {
     showRegrades(this.record, this.namesHidden(), (chosen) => void this.#send(chosen));
   }
 
-  async #send(regrades?: readonly Regrade[]): Promise<void> {
+  async #send(chosen: readonly Standing[]): Promise<void> {
     setAttr(this.#release, "aria-disabled", "true");
-    await this.record.release(regrades);
+    await this.record.release(chosen);
     await this.refresh();
     setAttr(this.#release, "aria-disabled", undefined);
   }

@@ -5,19 +5,21 @@ import { changesOf, columnOf, damagedCount, handedIn, headlineOf, type HandedIn 
 import { dateValue } from "../assignments/teacher/deadline";
 import { kindOf } from "../assignments/teacher/kinds";
 import { submissionDetail } from "../assignments/teacher/submission";
-import { detail } from "../results/detail";
+import { detail, part } from "../results/detail";
 import type { Cell, Column } from "../results/model";
 import * as Assign from "../../base/words/assign";
 import * as Say from "../../base/words/gradebook";
 import { Words } from "../../base/words/gradebook";
 import { CommentField } from "./comment-field";
+import { commentsInFile } from "./comments";
 import type { HomeworkRecord } from "./homework-record";
-import { currentRelease, needsRelease, type Standing } from "./release";
+import { countedHash, currentRelease, needsRelease, type Standing } from "./release";
+import { previewCard } from "./release-dialog";
 
 export interface HomeworkSummary {
   readonly column: Column;
-  /** How many grades a release would send. */
-  readonly releasable: number;
+  /** What a release would send. */
+  readonly releasable: readonly Standing[];
   /** How many released grades would be different now. */
   readonly regraded: number;
   readonly headline?: string | undefined;
@@ -49,7 +51,7 @@ export class HomeworkColumn {
     const heading = { id, title, kind: Say.due(kindOf(work).name, due, past), share: 0 };
     if (!roster) {
       const column = { ...heading, summary: Words.loading, headings: [], cell: () => Words.loading };
-      return { column, releasable: 0, regraded: 0, incomplete: Say.stillLoading(title), problem: record.problem };
+      return { column, releasable: [], regraded: 0, incomplete: Say.stillLoading(title), problem: record.problem };
     }
     const standings = record.standings(), byId = new Map(standings.map((s) => [s.student.student, s]));
     const submitted = handedIn(roster, (sha256, student) => record.status(sha256, student));
@@ -59,16 +61,18 @@ export class HomeworkColumn {
     // The same work can be assigned twice, so the file's headings have the date.
     const dated = `${dateValue(due)} ${title}`;
     const plain = columnOf({ ...roster, title: dated }, submitted, (own, name) => this.#detail(roster, own, byId.get(own.student.student), name));
-    const cells = new Map(standings.map((s) => [s.student.student, this.#cell(plain, s, past)]));
+    const cells = new Map(standings.map((standing) => {
+      const cell = this.#cell(plain, standing, past);
+      return [standing.student.student, { plain: cell, withComments: this.#withComments(cell, standing, past) }];
+    }));
     const column: Column = {
       ...heading,
       summary: progressOf(standings.length, submitted.length, standings.filter(({ grade }) => grade).length, past),
       headings: [...plain.headings, Assign.heading(dated, Words.comment)],
       cell(student, projected) {
         const cell = cells.get(student);
-        if (!cell) return Words.loading;
         // A comment may name the student.
-        return projected ? { ...cell, values: cell.values.slice(0, -1), editor: () => undefined } : cell;
+        return (projected ? cell?.plain : cell?.withComments) ?? Words.loading;
       },
     };
     const regraded = record.regrades().changed.length;
@@ -78,7 +82,7 @@ export class HomeworkColumn {
     return {
       column,
       regraded,
-      releasable: standings.filter(needsRelease).length,
+      releasable: standings.filter(needsRelease),
       headline: ungraded ? undefined : headlineOf(submitted),
       incomplete: ungraded ? Assign.incomplete(ungraded, title) : undefined,
       problem: record.problem ?? (losses || failure) ?? changes,
@@ -86,17 +90,33 @@ export class HomeworkColumn {
   }
 
   #cell(plain: Pick<Column, "headings" | "cell">, standing: Standing, past: boolean): Cell {
-    const { student: { student, name }, comment, grade } = standing;
+    const { student: { student }, comments, grade } = standing;
     const found = plain.cell(student), cell = typeof found === "string" ? this.#emptyCell(past) : found;
     return {
       ...cell,
       ...(grade && grade.points < grade.of / 2 && { tone: "low" }),
-      commented: comment !== "",
-      values: [...plain.headings.map((_, i) => cell.values[i]), comment],
+      commented: comments.some(({ text }) => text !== ""),
+      values: plain.headings.map((_, i) => cell.values[i]),
       revision: [cell.revision, this.#releaseNote(standing)].join(),
+    };
+  }
+
+  /** Adds the comments, their field, and the card that the student gets. */
+  #withComments(cell: Cell, standing: Standing, past: boolean): Cell {
+    const { student, grade, comments } = standing;
+    const hasCard = grade !== undefined || (!countedHash(student) && comments.some(({ text }) => text.trim()));
+    return {
+      ...cell,
+      values: [...cell.values, commentsInFile(student, comments)],
+      revision: JSON.stringify([cell.revision, comments, past]),
+      detail: (name) => {
+        const panel = cell.detail(name), title = needsRelease(standing) ? Words.studentWillSee : Words.studentSees;
+        if (hasCard) panel.append(part(title, "", previewCard(this.record, standing, true)));
+        return panel;
+      },
       editor: () => {
-        if (this.#field?.student !== student) this.#field = new CommentField(this.record, student);
-        this.#field.update(name);
+        if (!this.#field?.isOpenFor(student)) this.#field = new CommentField(this.record, student);
+        this.#field.update(student);
         return this.#field.element;
       },
     };

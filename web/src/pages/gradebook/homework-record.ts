@@ -3,7 +3,7 @@
 
 import { read, roster, type Roster, type Student, type TeacherKey } from "../assignments/api";
 import * as api from "../../clients/class-client/api";
-import type { ClassKey, HomeworkStatus, Review } from "../../clients/class-client/model";
+import type { ClassKey, Comment, HomeworkStatus, Review } from "../../clients/class-client/model";
 import { differs, graderVersion } from "../grading/changes";
 import type { Grade, Points } from "../grading/model";
 import { GradingQueue, type Status, type Submitted } from "../grading/queue";
@@ -11,21 +11,23 @@ import { reasonOf } from "../results/detail";
 import { Stored } from "../../clients/room-client/stored";
 import * as Say from "../../base/words/gradebook";
 import { Words } from "../../base/words/results";
-import { CommentDrafts } from "./comment-drafts";
-import { batchesOf, countedHash, currentRelease, releaseBatches, type Standing } from "./release";
+import { CommentDrafts, type CommentDraft } from "./comment-drafts";
+import { withText } from "./comments";
+import { batchesOf, countedHash, currentRelease, needsRelease, type Standing } from "./release";
 
 /** A released grade, and the different one that the same work gets now. */
-export interface Regrade {
-  readonly student: Student;
+export interface Regrade extends Standing {
   readonly released: Points;
   readonly grade: Grade;
 }
 
 export class HomeworkRecord {
   readonly key: TeacherKey;
-  readonly drafts = new CommentDrafts((student, text) => this.#storeComment(student, text), () => this.#touch());
+  readonly drafts = new CommentDrafts((draft) => this.#storeComment(draft), () => this.#touch());
   /** Absent until it is loaded. */
   roster: Roster | undefined;
+  /** The server's time at the last refresh. */
+  now = 0;
   /** Grows with every change. */
   version = 0;
   #reviews: Record<string, Review> = {};
@@ -94,7 +96,7 @@ export class HomeworkRecord {
       const { points = 0, of = 0, parts = [] } = this.#reviews[student.student]?.released ?? {}, released = { points, of, parts };
       // The device may have caused a cutoff.
       if (status?.state !== "graded" || status.grade.cutOff) pending++;
-      else if (differs(released, status.grade)) changed.push({ student, released, grade: status.grade });
+      else if (differs(released, status.grade)) changed.push({ ...this.#standing(student), released, grade: status.grade });
     }
     return { changed, pending };
   }
@@ -110,17 +112,13 @@ export class HomeworkRecord {
     this.#touch();
   }
 
-  comment(student: string): string {
-    return this.drafts.unsaved.get(student) ?? this.#reviews[student]?.comment ?? "";
+  /** With the texts that are not saved yet. */
+  comments(student: string): readonly Comment[] {
+    return this.drafts.of(student).reduce((all, { subject, text }) => withText(all, subject, text), this.#reviews[student]?.comments ?? []);
   }
 
   standings(): Standing[] {
-    return (this.roster?.students ?? []).map((student) => {
-      const id = student.student, sha256 = countedHash(student);
-      const status = sha256 ? this.status(sha256, id) : undefined;
-      const grade = status?.state === "graded" ? status.grade : undefined;
-      return { student, grade, comment: this.comment(id), review: this.#reviews[id] };
-    });
+    return (this.roster?.students ?? []).map((student) => this.#standing(student));
   }
 
   /** Whether a student's grade has failures whose replays this browser has yet to compute. */
@@ -136,15 +134,15 @@ export class HomeworkRecord {
   }
 
   /**
-   * Releases what is new, or else only the given regrades. The server sends the comments that it has, so they are saved first. It never
+   * Releases the given grades, by default all that is new. The server sends the comments that it has, so they are saved first. It never
    * rejects: see problem.
    */
-  async release(regrades?: readonly Regrade[]): Promise<void> {
+  async release(chosen?: readonly Standing[]): Promise<void> {
     await this.drafts.flush();
     if (this.drafts.problem) return;
     this.#releaseProblem = undefined;
     try {
-      const batches = regrades ? batchesOf(regrades) : releaseBatches(this.standings());
+      const batches = batchesOf(chosen ?? this.standings().filter(needsRelease));
       for (const scores of batches) await api.release(this.teacher, this.key.id, scores);
     } catch (e) {
       this.#releaseProblem = Say.notReleased(reasonOf(e, Words.actionFailed));
@@ -155,6 +153,13 @@ export class HomeworkRecord {
   close(): void {
     this.#closed = true;
     this.#queue?.cancel();
+  }
+
+  #standing(student: Student): Standing {
+    const id = student.student, sha256 = countedHash(student);
+    const status = sha256 ? this.status(sha256, id) : undefined;
+    const grade = status?.state === "graded" ? status.grade : undefined;
+    return { student, grade, comments: this.comments(id), review: this.#reviews[id] };
   }
 
   #isOutdated(student: Student): boolean {
@@ -175,11 +180,12 @@ export class HomeworkRecord {
     this.#queue.set([...counted, ...others]);
   }
 
-  async #storeComment(student: string, comment: string): Promise<void> {
+  async #storeComment({ student, subject, text }: CommentDraft): Promise<void> {
     const deleted = !this.roster?.students.some((listed) => listed.student === student);
     if (deleted) return;
-    await api.comment(this.teacher, this.key.id, student, comment);
-    this.#reviews[student] = { ...this.#reviews[student], comment };
+    await api.comment(this.teacher, this.key.id, student, subject.sha256, text);
+    const review = this.#reviews[student];
+    this.#reviews[student] = { ...review, comments: withText(review?.comments ?? [], subject, text) };
     this.#writes++;
   }
 

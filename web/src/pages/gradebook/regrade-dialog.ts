@@ -7,6 +7,7 @@ import * as Assign from "../../base/words/assign";
 import * as Say from "../../base/words/gradebook";
 import { Words } from "../../base/words/gradebook";
 import type { HomeworkRecord, Regrade } from "./homework-record";
+import { previewCard } from "./release-dialog";
 
 export function showRegrades(record: HomeworkRecord, namesHidden: boolean, release: (chosen: readonly Regrade[]) => void): void {
   const dialog = new ClassDialog(), { title } = record.homework;
@@ -24,12 +25,13 @@ export function showRegrades(record: HomeworkRecord, namesHidden: boolean, relea
       submit.toggleAttribute("disabled", chosen.size === 0);
     };
     const label = Say.regraded(student.name, Assign.score(released.points, released.of), Assign.score(grade.points, grade.of));
-    return h("li", {}, h("label", {}, h("input", { type: "checkbox", checked: true, change: toggle }), label), changeList(released, grade));
+    return h("li", {}, h("label", {}, h("input", { type: "checkbox", checked: true, change: toggle }), label),
+      changeList(released, grade), previewCard(record, regrade, false));
   };
   const body = [
     h("p", {}, Words.regradeAbout),
     ...(pending > 0 ? [h("p", {}, Say.stillRegrading(pending))] : []),
-    h("ul", { class: "ql-regrades" }, ...changed.map(row)),
+    h("ul", { class: "ql-releases" }, ...changed.map(row)),
   ];
   setText(dialog.cancel, Words.keepReleased);
   dialog.show(title, body, [dialog.cancel, submit], () => {

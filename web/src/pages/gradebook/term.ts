@@ -99,6 +99,7 @@ export class Term {
     this.homework = this.overview.homework.map((homework) => {
       const record = earlier.get(homework.id) ?? new HomeworkRecord(this.teacher, homework, this.changed);
       record.homework = homework;
+      record.now = this.overview.now;
       earlier.delete(homework.id);
       return record;
     });

@@ -1,7 +1,7 @@
-// The card of a released grade: the score, the teacher's comment, the parts, the failing run and the graded submission.
+// The card of all that is released for one homework: the score, the comments, the parts, the failing run and the submissions.
 
 import { own } from "../assignments/api";
-import type { GradePart, OwnHomework, ReleasedGrade } from "../../clients/class-client/model";
+import type { Comment, GradePart, OwnHomework, ReleasedGrade, Submission } from "../../clients/class-client/model";
 import { fill, h } from "../../base/dom/dom";
 import { icon } from "../../drawing/draw/icons";
 import { sha256 } from "../grading/sha256";
@@ -10,9 +10,8 @@ import { showDialog } from "../../assembly/room/title-row";
 import { when } from "../../base/words/hand-in";
 import * as Say from "../../base/words/student";
 import { Words } from "../../base/words/student";
-import { handInStatus, isHandedIn, wordsFor } from "./homework";
-
-export type Graded = OwnHomework & { readonly grade: ReleasedGrade };
+import { feedbackOf, type Feedback } from "./feedback";
+import { submissionLines, wordsFor } from "./homework";
 
 /** The link is text from the teacher's browser, so it is offered only if it leads to this site. */
 function replayLink(replay: string): HTMLElement | false {
@@ -32,7 +31,7 @@ function partRow({ title, passed, points, of, text }: GradePart, ...inner: HTMLE
 }
 
 /** Each failed part, and then one line for all that passed. */
-function partList({ work, grade }: Graded): HTMLElement | false {
+function partList(work: string, grade: ReleasedGrade): HTMLElement | false {
   // A lesson's predictions and written answers have no points, and are neither right nor wrong.
   const parts = (grade.parts ?? []).filter((p) => p.of > 0 || !work.startsWith("lesson/"));
   const failed = parts.filter((p) => !p.passed);
@@ -44,44 +43,55 @@ function partList({ work, grade }: Graded): HTMLElement | false {
     h("div", {}, ...failed.map((p) => partRow(p)), passed.length > 0 && partRow(rest, ...passed.map((p) => partRow(p))));
 }
 
-async function showSubmission({ id, work, grade, gradedAttempt }: Graded, key: string): Promise<void> {
+async function showSubmission({ id, work }: OwnHomework, graded: Submission, key: string): Promise<void> {
   const body = h("div", {}, h("p", { role: "status" }, Words.loading));
   showDialog(wordsFor(work).submission, body).classList.add("ql-student-dialog", "ql-own-submission");
   try {
-    const { text = "" } = await own({ id, key }, gradedAttempt);
-    fill(body, sha256(text) === grade.sha256 ? h("pre", { class: "ql-code", tabindex: 0 }, text) : h("p", {}, Words.superseded));
+    const { text = "" } = await own({ id, key }, graded.attempt);
+    fill(body, sha256(text) === graded.sha256 ? h("pre", { class: "ql-code", tabindex: 0 }, text) : h("p", {}, Words.replaced));
   } catch (e) {
     fill(body, h("p", { class: "fault", role: "alert" }, (e as Refusal).say));
   }
 }
 
-function buttons(homework: Graded, key: string): HTMLElement {
-  const { id, work, grade, gradedAttempt } = homework;
-  const { submission } = wordsFor(work);
+/** Without a key, they are only for looking at. */
+function buttons(homework: OwnHomework, { grade, graded }: Feedback, key: string | undefined): HTMLElement {
+  const { id, work } = homework, { submission } = wordsFor(work);
   // A lesson's answers can be read only beside its questions.
   const isLesson = work.startsWith("lesson/");
-  const hasText = gradedAttempt !== undefined && !isLesson;
-  return h("div", { class: "buttons" },
-    grade.replay && replayLink(grade.replay),
-    hasText && h("button", { type: "button", class: "ql-b", click: () => void showSubmission(homework, key) }, submission),
-    h("a", { class: "ql-b", href: `/assignments/${id}` }, isLesson ? submission : Words.openHomework));
+  return h("div", { class: "buttons", inert: key === undefined },
+    grade?.replay && replayLink(grade.replay),
+    graded && !isLesson &&
+      h("button", { type: "button", class: "ql-b", click: () => key && void showSubmission(homework, graded, key) }, submission),
+    h("a", { class: "ql-b", href: `/assignments/${id}` }, isLesson && grade ? submission : Words.openHomework));
 }
 
-export function gradeCard(homework: Graded, key: string, now: number, isNew: boolean): HTMLDetailsElement {
-  const { title, due, grade, gradedAttempt } = homework;
-  const superseded = isHandedIn(homework) && gradedAttempt === undefined;
+const quote = (text: string, source: string): HTMLElement => h("blockquote", {}, h("p", { dir: "auto" }, text), h("p", { class: "faint" }, source));
+
+function otherComment({ sha256, attempt, handedIn, text }: Comment, { submissions }: Feedback, now: number): HTMLElement {
+  const { attempt: number, at } = submissions.find((s) => s.sha256 === sha256) ?? { attempt, at: handedIn };
+  if (number && at) return quote(text, Say.onVersion(number, when(at, now)));
+  return quote(text, sha256 ? Words.onEarlier : Words.teacher);
+}
+
+function score({ grade, graded }: Feedback): HTMLElement {
+  if (!grade) return h("span", { class: "points faint" }, Words.commentOnly);
+  return h("span", { class: "points faint" }, h("b", {}, String(grade.points)), Say.outOf(grade.of), graded?.late && `, ${Words.lateScore}`);
+}
+
+/** The gradebook draws its previews with this too, without the student's key. */
+export function gradeCard(homework: OwnHomework, now: number, key?: string, isNew = false): HTMLDetailsElement {
+  const { title, work, due } = homework, feedback = feedbackOf(homework), { grade, comment, otherComments } = feedback;
+  const lines = submissionLines(homework, now);
   return h("details", { class: "ql-grade", open: isNew },
-    h("summary", {},
-      h("h3", { dir: "auto" }, title),
-      isNew && h("span", { class: "new" }, Words.new),
-      h("span", { class: "points faint" }, h("b", {}, String(grade.points)), Say.outOf(grade.of)),
-      icon("right")),
+    h("summary", {}, h("h3", { dir: "auto" }, title), isNew && h("span", { class: "new" }, Words.new), score(feedback), icon("right")),
     h("div", {},
-      h("p", { class: "faint" }, handInStatus(homework, now)),
-      superseded && h("p", { class: "doubt" }, Words.superseded),
-      grade.comment && h("blockquote", {}, h("p", { dir: "auto" }, grade.comment), h("p", { class: "faint" }, Words.teacher)),
-      grade.note && h("p", { class: "dim" }, grade.note),
-      partList(homework),
-      grade.withheld && h("p", { class: "dim" }, Say.withheld(when(due, now))),
-      buttons(homework, key)));
+      ...(lines.length > 0 ? lines : [Words.notHandedIn]).map((line) => h("p", { class: "faint" }, line)),
+      feedback.superseded && h("p", { class: "doubt" }, Words.superseded),
+      comment && quote(comment, Words.teacher),
+      grade?.note && h("p", { class: "dim" }, grade.note),
+      grade && partList(work, grade),
+      grade?.withheld && h("p", { class: "dim" }, Say.withheld(when(due, now))),
+      otherComments.length > 0 && h("div", { class: "other-comments" }, ...otherComments.map((c) => otherComment(c, feedback, now))),
+      buttons(homework, feedback, key)));
 }

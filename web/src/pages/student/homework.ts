@@ -16,11 +16,12 @@ export function wordsFor(work: string): Readonly<Record<"kind" | "submission" | 
   return { kind: Words.lab, submission: Words.yourCode, ...checks };
 }
 
-export const isHandedIn = ({ onTime, late }: OwnHomework): boolean => Boolean(onTime ?? late);
+export const isHandedIn = ({ submissions = [] }: OwnHomework): boolean => submissions.length > 0;
 
-export function handInStatus({ onTime, late }: OwnHomework, now: number): string {
-  const at = onTime ?? late;
-  return at ? Say.handedIn(when(at, now), !onTime) : Words.notHandedIn;
+/** A line for each submission, which says whether it counts wherever that isn't obvious. */
+export function submissionLines({ submissions = [] }: OwnHomework, now: number): string[] {
+  const [onTimeNote, lateNote] = submissions.length > 1 ? [Words.counts, Words.doesNotCount] : ["", Words.onlyLate];
+  return submissions.map(({ at, late, attempt }) => `${Say.handedIn(when(at, now), late, attempt)} ${late ? lateNote : onTimeNote}`.trim());
 }
 
 export function homeworkCard(homework: OwnHomework, now: number): HTMLElement {
@@ -28,13 +29,13 @@ export function homeworkCard(homework: OwnHomework, now: number): HTMLElement {
   const done = isHandedIn(homework);
   const overdue = !done && now > due;
   const draftTime = drafted ? when(drafted, now) : "";
-  const progress = draftTime && !done ? Say.drafted(draftTime) : handInStatus(homework, now);
+  const progress = done ? submissionLines(homework, now) : [draftTime ? Say.drafted(draftTime) : Words.notHandedIn];
   const nextStep = draftTime ? Words.continue : Words.start;
   return h("article", { class: "ql-homework" },
     h("h3", { id, dir: "auto" }, title),
     h("p", { class: overdue ? "doubt" : "faint" }, Say.due(wordsFor(work).kind, when(due, now), now > due)),
     done && draftTime && h("p", { class: "doubt" }, Say.changedSince(draftTime)),
-    h("p", { class: "row" }, h("span", { class: "faint" }, progress),
+    h("div", { class: "row" }, h("div", { class: "faint" }, ...progress.map((line) => h("p", {}, line))),
       h("a", { class: done ? "ql-b" : "ql-b main", href: `/assignments/${id}`, "aria-describedby": id },
         done ? Words.open : nextStep)));
 }

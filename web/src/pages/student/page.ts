@@ -9,6 +9,7 @@ import { fill, h } from "../../base/dom/dom";
 import { read, write } from "../page/kept";
 import type { Refusal } from "../../clients/room-client/model";
 import { Words } from "../../base/words/student";
+import { feedbackOf } from "./feedback";
 import { currentForMs } from "./freshness";
 import { openLink } from "./private-link";
 import * as views from "./views";
@@ -126,7 +127,7 @@ export class HomePage {
     this.#seenUntil ??= read<{ until: number }>(seenItem).until ?? 0;
     this.#content(views.homeworkAndGrades(member, home, this.#seenUntil));
     this.#shown = { version: versionOf(member, home), until: Date.now() + currentForMs(home) };
-    write(seenItem, { until: Math.max(0, ...home.homework.map((w) => w.grade?.at ?? 0)) });
+    write(seenItem, { until: Math.max(0, ...home.homework.map((w) => feedbackOf(w).releasedAt)) });
   }
 
   #showOnly(view: HTMLElement): void {

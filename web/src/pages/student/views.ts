@@ -1,12 +1,13 @@
 // The contents of the student's page, in each of its states.
 
 import type { Membership } from "../../clients/class-client/keys";
-import type { Home, OwnHomework, Status } from "../../clients/class-client/model";
+import type { Home, Status } from "../../clients/class-client/model";
 import { privateLinkButtons } from "../../assembly/class-ui/private-link";
 import { h } from "../../base/dom/dom";
 import * as Say from "../../base/words/student";
 import { Words } from "../../base/words/student";
-import { gradeCard, type Graded } from "./grade";
+import { feedbackOf } from "./feedback";
+import { gradeCard } from "./grade";
 import { homeworkCard, isHandedIn } from "./homework";
 import { askToSignOut, forgetKey } from "./sign-out";
 
@@ -47,16 +48,16 @@ export const waiting = (member: Membership, status: Status): HTMLElement => cont
 const section = (title: string, cards: readonly HTMLElement[]): HTMLElement | false =>
   cards.length > 0 && h("section", {}, h("h2", {}, title), ...cards);
 
-/** Grades that were released after seenUntil are new. */
+/** Whatever was released after seenUntil is new. */
 export function homeworkAndGrades(member: Membership, home: Home, seenUntil: number): HTMLElement {
   const now = home.about?.now ?? Date.now();
   const byDeadline = [...home.homework].sort((a, b) => a.due - b.due);
-  // A grade for missing work doesn't end it before its deadline.
-  const isToDo = (w: OwnHomework): boolean => !isHandedIn(w) && (!w.grade || now <= w.due);
-  const toDo = byDeadline.filter(isToDo).map((w) => homeworkCard(w, now));
-  const handedIn = byDeadline.filter((w) => isHandedIn(w) && !w.grade).map((w) => homeworkCard(w, now));
-  const graded = byDeadline.filter((w): w is Graded => w.grade !== undefined).reverse();
-  const grades = graded.map((w) => gradeCard(w, member.key, now, w.grade.at > seenUntil));
+  const toDo = byDeadline.filter((w) => !isHandedIn(w)).map((w) => homeworkCard(w, now));
+  const handedIn = byDeadline.filter((w) => isHandedIn(w) && !feedbackOf(w).grade).map((w) => homeworkCard(w, now));
+  const grades = byDeadline.reverse().flatMap((w) => {
+    const { releasedAt } = feedbackOf(w);
+    return releasedAt ? [gradeCard(w, now, member.key, releasedAt > seenUntil)] : [];
+  });
   if (grades[0]) grades[0].open = true;
   return content(
     section(Words.toDo, toDo.length > 0 ? toDo : [h("p", { class: "faint" }, Words.nothingToDo)]),

@@ -1,0 +1,103 @@
+package rooms
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"quorumlab/server/internal/coursework/classes"
+)
+
+// commentOn comments on the submission with that text or, for "", on none.
+func (c taughtClass) commentOn(id string, d device, work, text string) {
+	c.t.Helper()
+	hash := ""
+	if work != "" {
+		hash = sha(work)
+	}
+	c.do("comment", classes.Request{Homework: id, Student: d.row, SHA256: &hash, Comment: text})
+}
+
+func (c taughtClass) own(d device) classes.OwnHomework {
+	c.t.Helper()
+	return asMember[classes.Home](c, d.key, "home", classes.Request{}).Homework[0]
+}
+
+func (c taughtClass) reviewOf(id string, d device) classes.Review {
+	c.t.Helper()
+	return asMember[map[string]classes.Review](c, c.Key, "reviews", classes.Request{Homework: id})[d.row]
+}
+
+// byAttempt lists each comment's text after the attempt that it is about.
+func byAttempt(comments []classes.Comment) []string {
+	listed := []string{}
+	for _, c := range comments {
+		listed = append(listed, fmt.Sprint(c.Attempt, " ", c.Text))
+	}
+	return listed
+}
+
+func TestACommentOnMissingWorkIsReleasedWithoutAScore(t *testing.T) {
+	t.Parallel()
+	c, _, _ := timedClass(t)
+	id, ben := c.assign(), c.join("Ben")
+	c.do("comment", classes.Request{Homework: id, Student: ben.row, Comment: "Start soon"})
+	wantJSON(t, "before the release", c.own(ben).Comments, "null")
+	c.refuses("malformed", c.Key, "release", classes.Request{Homework: id, Scores: map[string]classes.Score{ben.row: {Points: 1, Of: 8}}})
+	c.release(id, ben, classes.Score{Of: 8})
+	c.commentOn(id, ben, "", "Not released")
+	wantJSON(t, "what Ben sees", []any{c.grade(ben), byAttempt(c.own(ben).Comments)}, `[null,["0 Start soon"]]`)
+	wantJSON(t, "whether the column has a release", c.overview().Homework[0].Released > 0, "true")
+
+	c.commentOn(id, ben, "", "")
+	c.release(id, ben, classes.Score{})
+	wantJSON(t, "after withdrawing it", []any{c.own(ben).Comments, c.reviewOf(id, ben)}, "[null,{}]")
+}
+
+func TestACommentStaysWithItsSubmission(t *testing.T) {
+	t.Parallel()
+	c, _, wait := timedClass(t)
+	id, ben := c.assign(), c.join("Ben")
+	c.work("hand-in", id, ben, "one")
+	c.do("comment", classes.Request{Homework: id, Student: ben.row, Comment: "You never retry"})
+	c.release(id, ben, classes.Score{SHA256: sha("one"), Points: 1, Of: 10})
+	c.work("hand-in", id, ben, "two")
+	wantJSON(t, "the comments on the graded and the new version", []string{c.grade(ben).Comment, c.reviewOf(id, ben).Comment}, `["You never retry",""]`)
+	c.work("hand-in", id, ben, "three")
+	c.commentOn(id, ben, "two", "Typed meanwhile")
+	c.refuses("stale", c.Key, "comment", classes.Request{Homework: id, Student: ben.row, SHA256: new(sha("not his")), Comment: "?"})
+	c.commentOn(id, ben, "not his", "")
+	wait(2 * day)
+	c.work("hand-in", id, ben, "four")
+	c.commentOn(id, ben, "four", "Too late")
+	c.release(id, ben, classes.Score{SHA256: sha("three"), Points: 10, Of: 10})
+
+	const all = `["1 You never retry","2 Typed meanwhile","4 Too late"]`
+	own := c.own(ben)
+	wantJSON(t, "his grade", []any{own.Grade.Points, own.Grade.Comment}, `[10,""]`)
+	wantJSON(t, "the comments that he sees", byAttempt(own.Comments), all)
+	wantJSON(t, "those that the teacher sees", byAttempt(c.reviewOf(id, ben).Comments), all)
+	wantJSON(t, "his submissions", own.Submissions, jsonOf([]classes.Submission{
+		{SHA256: sha("three"), Attempt: 3, At: own.OnTime}, {SHA256: sha("four"), Attempt: 4, At: own.Late, Late: true},
+	}))
+}
+
+func TestUndoingAMergeGivesEveryoneTheirOwnComments(t *testing.T) {
+	t.Parallel()
+	c, _, wait := timedClass(t)
+	id, ana, ben := c.assign(), c.join("Ana"), c.join("Ben")
+	c.commentOn(id, ben, "", "Ben, start soon")
+	c.work("hand-in", id, ben, "Ben's first")
+	c.work("hand-in", id, ben, "Ben's second")
+	c.commentOn(id, ben, "Ben's second", "For Ben")
+	wait(time.Minute)
+	c.work("hand-in", id, ana, "Ana's")
+	c.do("merge", classes.Request{Student: ben.row, Into: ana.row})
+	c.commentOn(id, ana, "", "Ben, start now")
+	c.commentOn(id, ana, "Ben's first", "Also for Ben")
+	c.release(id, ana, classes.Score{SHA256: sha("Ana's"), Points: 7, Of: 10})
+	c.do("unmerge", classes.Request{Student: ben.row})
+
+	wantJSON(t, "what Ana sees", []any{c.grade(ana).Points, c.grade(ana).Comment, c.own(ana).Comments}, `[7,"",null]`)
+	wantJSON(t, "what Ben sees", []any{c.grade(ben), byAttempt(c.own(ben).Comments)}, `[null,["0 Ben, start now","2 For Ben","1 Also for Ben"]]`)
+}
