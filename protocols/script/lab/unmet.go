@@ -80,10 +80,11 @@ func (f *failure) countMessages() {
 // blameOperation points at where the oldest open operation got stuck, or else at the last response.
 func (f *failure) blameOperation(goal *sim.Goal) {
 	ops, _ := f.rec.Head().History()
+	_, arguments, _ := strings.Cut(goal.Text, " ") // without the name, because "p99" looks like a node's ID
+	client, _, _ := strings.Cut(arguments, " ")
 	var answered sim.EventID
 	for _, op := range ops {
-		words := strings.Fields(goal.Text)
-		if _, err := engine.ParseID(words[min(1, len(words)-1)]); op.Call > f.end || err == nil && words[1] != op.Client.String() {
+		if _, err := engine.ParseID(client); op.Call > f.end || err == nil && client != op.Client.String() {
 			continue // it came later, or the goal is about another client
 		}
 		if !op.Open() && op.Return <= f.end {
