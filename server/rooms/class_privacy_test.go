@@ -118,7 +118,7 @@ func TestEachRoleReachesOnlyItsOwnPartOfAClass(t *testing.T) {
 	wantJSON(t, "Ana's work", c.work("own", c.homework, c.ana, "").Student, jsonOf(work))
 
 	other := c.newClass()
-	for _, name := range []string{"enter", "results", "save-column", "save-meeting", "reviews", "comment", "release", "rename", "admit"} {
+	for _, name := range []string{"enter", "results", "save-column", "save-meeting", "reviews", "comment", "release", "rename", "admit", "hand-ins"} {
 		other.refuses("malformed", other.Key, name, classes.Request{Meeting: c.past.Room, Homework: c.homework, Student: c.ana.row, Name: "X"})
 	}
 }

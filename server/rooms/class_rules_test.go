@@ -269,3 +269,23 @@ func TestOfTwoMergedAnswersThatOfTheFirstToEnterCounts(t *testing.T) {
 		wantJSON(t, step[0], []string{cells[phone.row].Text, cells[laptop.row].Text}, step[1])
 	}
 }
+
+func TestClosingHomeworkMakesLaterWorkLateUntilTheDeadlineIsRestored(t *testing.T) {
+	t.Parallel()
+	c, _, wait := timedClass(t)
+	id, ana, ben := c.assign(), c.join("Ana"), c.join("Ben")
+	before := c.overview()
+	change := func(r assignments.Request) assignments.Roster {
+		r.ID, r.Key = id, c.Key
+		return verb[assignments.Roster](c.site, "change", r)
+	}
+	c.work("hand-in", id, ana, "Ana's")
+	closed := change(assignments.Request{Close: true})
+	c.work("hand-in", id, ben, "Ben's")
+	wantJSON(t, "who is late", []bool{c.own(ana).Late > 0, c.own(ben).Late > 0}, "[false,true]")
+	wantJSON(t, "the students' news", c.overview().News-before.News, "1")
+	wait(time.Hour)
+	wantJSON(t, "the deadline after closing again", change(assignments.Request{Close: true}).Due, jsonOf(closed.Due))
+	change(assignments.Request{Due: before.Homework[0].Due})
+	wantJSON(t, "who is late after undoing it", []bool{c.own(ana).Late > 0, c.own(ben).Late > 0}, "[false,false]")
+}

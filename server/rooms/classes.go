@@ -27,6 +27,7 @@ func (h *Rooms) classHandlers(m assignments.Materials) map[string]http.HandlerFu
 		"delete":       inClass(h, m, classes.Store.Delete),
 		"admit":        inClass(h, m, classes.Store.Admit),
 		"refuse":       inClass(h, m, classes.Store.Refuse),
+		"hand-ins":     inClass(h, m, classes.Store.HandIns),
 		"merge":        inClass(h, m, classes.Store.Merge),
 		"unmerge":      inClass(h, m, classes.Store.Unmerge),
 		"rename":       inClass(h, m, classes.Store.Rename),

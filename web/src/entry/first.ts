@@ -4,6 +4,7 @@
 import "../pages/assignments/student/arrival";
 import "../assembly/element/fold";
 import "../pages/page/early-press";
+import "../pages/page/own-classes";
 import "../pages/page/theme";
 import "../pages/page/progress";
 import "../pages/page/spread";

@@ -135,8 +135,9 @@ func TestAGradebookSavesAMeetingAndReleasesGradesFromItsPrivateLink(t *testing.T
 	p.click(`document.querySelector('[role=switch]')`)
 
 	p.click(`cellOf('Ben Okafor', 0)`)
-	p.run(`[...panel().querySelectorAll('option')].find(o => o.text.startsWith('Benny')).selected = true`)
-	press("aside", "Merge")
+	press("aside", "Same student as…")
+	p.click(`[...document.querySelectorAll('dialog label')].find(l => l.textContent.startsWith('Benny'))`)
+	press("dialog", "Merge")
 	p.until("the merged row has the work", `!rowOf('Ben Okafor') && textOf('Benny').startsWith('0 of 2 right|8 of 10')`)
 	p.click(`cellOf('Benny', 0)`)
 	press("aside", "Undo merge")
@@ -155,6 +156,47 @@ func TestAGradebookSavesAMeetingAndReleasesGradesFromItsPrivateLink(t *testing.T
 	p.until("the desk opens", `location.pathname === '/teach'`)
 	p.must("the browser keeps no key", `!JSON.stringify([localStorage, sessionStorage]).includes(`+text(c.Key)+`)`)
 	c.post("overview", c.Key, nil, nil) // the class itself remains
+}
+
+func TestATeacherOnAPhoneChoosesBetweenNamesakesAndUndoesIt(t *testing.T) {
+	t.Parallel()
+	prereq.Require(t, prereq.NodeModules)
+	c := &gradedClass{pagelessClass: pagelessClass{T: t}}
+	c.post("create", "", map[string]any{"name": "Systems", "termEnds": time.Now().AddDate(0, 3, 0).UnixMilli()}, c)
+	status := func(key string) (s struct{ Student, Digits string }) {
+		c.post("status", key, nil, &s)
+		return s
+	}
+	c.join("Abe Adams")
+	first, second := c.join("Ana Lima"), c.join("Ana Lima")
+	for _, key := range []string{first, second} {
+		c.post("admit", c.Key, map[string]any{"student": status(key).Student}, nil)
+	}
+	lab := &homework{TB: t}
+	c.post("assign", c.Key, map[string]any{"work": "lab/echo-with-retries", "due": time.Now().Add(time.Hour).UnixMilli()}, lab)
+	lab.post("hand-in", map[string]any{"key": second, "text": "pass\n"}, nil)
+	c.post("change", c.Key, map[string]any{"open": false}, nil)
+	newPhone := c.join("LIMA, Ána")
+
+	p := open(t, "/classes/"+c.ID+"#teacher="+c.Key, phone)
+	p.studentPresses("Same student as…")
+	const handedIn = `[...document.querySelectorAll('dialog label')].slice(0, 2).find(l => l.textContent.includes('Handed in'))`
+	p.until("the namesakes come first, and one has handed in", handedIn)
+	p.must("no one is chosen for the teacher", `!document.querySelector('dialog :checked') && document.querySelector('dialog .main').disabled`)
+	passesAxe(t, p)
+	p.click(handedIn)
+	p.studentPresses("Merge")
+	p.studentSees("Merged LIMA, Ána into Ana Lima")
+	if got, want := status(newPhone).Student, status(second).Student; got != want {
+		t.Errorf("the new phone is student %q, want %q", got, want)
+	}
+	p.studentPresses("Undo")
+	p.studentSees("LIMA, Ána is asking to join")
+
+	ana := open(t, "/classes/"+c.ID+"/home#student="+second, phone)
+	ana.studentSees("Handed in on time")
+	ana.click(`document.querySelector('[popovertarget=site-menu]')`)
+	ana.until("her class is first in the menu", `document.querySelector('#site-menu a').pathname === `+text("/classes/"+c.ID+"/home"))
 }
 
 func TestATeacherUndoesAFloodOfJoins(t *testing.T) {

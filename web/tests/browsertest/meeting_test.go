@@ -79,7 +79,10 @@ func TestTwoMeetingsShareACodeAndNothingElse(t *testing.T) {
 	teacher.until("the request shows beside the plan", people)
 	teacher.click(people)
 	passesAxe(t, teacher)
-	teacher.pressOnPage("Same student, lost phone")
+	teacher.pressOnPage("Same student as…")
+	teacher.click(`document.querySelector('dialog [type=radio]')`)
+	teacher.click(`document.querySelector('.ql-lost-phone')`)
+	teacher.pressOnPage("Merge")
 	ben.until("the lost phone is out of the meeting", `location.pathname === `+text(home)+` && !sessionStorage.getItem('ql-room-`+course.Code+`')`)
 	newPhone.inRoom()
 

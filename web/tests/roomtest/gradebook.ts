@@ -1,5 +1,6 @@
 // Opens a random term against a scripted server, and compares the gradebook with the facts that the term was made from.
 
+import { candidatesFor, search, type Candidate } from "../../src/assembly/class-ui/likely";
 import type { Receipt, Roster } from "../../src/pages/assignments/api";
 import type { Overview, Review, SavedColumn, Score } from "../../src/clients/class-client/model";
 import { countedSubject, subjectsOf, textOn, withText, type Subject } from "../../src/pages/gradebook/comments";
@@ -272,4 +273,19 @@ const large = batchesOf(rosterOf(0).students.filter((s) => s.onTime).slice(0, 20
 const bytes = (value: unknown): number => new Blob([JSON.stringify(value)]).size, scores = large.flatMap((batch) => Object.values(batch));
 same("within the limits", [large.every((batch) => bytes(batch) < 500_000), scores.every((score) => bytes(score) < 120 << 10)], [true, true]);
 same("replays", scores.map(({ replay }) => replay !== undefined), times(20, (i) => i > 0));
+
+// The picker has the whole roster, with the likely matches first.
+const roster = ["Ana Lima", "Ana Lima", "Ana Souza", "Chloé O’Brien", "Łukasz Søren", "Benjamin Okafor", "李雷", ...times(492, (i) => `Pupil ${i}`)]
+  .map((name, i) => ({ student: String(i), name, joined: i, devices: [String(7000 + i)] }));
+const offeredFor = (name: string, student = ""): Candidate[] => candidatesFor({ student, name, joined: 0 }, roster);
+const ids = (found: readonly Candidate[]): number[] => found.map(({ student }) => Number(student.student));
+for (const [typed, want] of Object.entries({
+  "Lima, Ana": [0, 1, 2], "souza ANA": [2, 0, 1], "Ana S.": [2, 0, 1], "AnaLima": [0, 1, 2], "Chloe": [3], "obrien": [3], "Soren Lukasz": [4],
+  "Ben Okafur": [5], "李 雷": [6], "Zed": [], "?": [],
+})) {
+  const all = offeredFor(typed);
+  same(`the students offered for ${typed}`, [all.length, all.filter(({ likely }) => likely).length, ids(all.slice(0, want.length))], [499, want.length, want]);
+}
+same("those offered for a student", ids(offeredFor("Ana Lima", "0").slice(0, 2)), [1, 2]);
+same("searches", ["chloe", "lima an", "7001", "雷", "nobody"].map((query) => ids(search(offeredFor("Zed"), query))), [[3], [0, 1], [1], [6], []]);
 console.log("checked");

@@ -33,7 +33,9 @@ func (s Store) setDeadline(a *assignment, due int64) error {
 // Reschedule stores a request's deadline, and checks its deletion date, which is the class's to store. The caller holds the class's lock.
 func (s Store) Reschedule(ctx context.Context, r Request) error {
 	a, err := s.assignment(ctx, r.ID)
-	if err == nil && r.Due != 0 && r.Due != a.Due {
+	if r.Close {
+		a.Due = min(a.Due, s.Now().UnixMilli()-1) // a deadline includes its own millisecond
+	} else if err == nil && r.Due != 0 && r.Due != a.Due {
 		err = s.setDeadline(&a, r.Due)
 	}
 	switch {

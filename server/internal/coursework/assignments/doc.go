@@ -39,6 +39,8 @@
 //	remove   a teacher  student              [Roster], without anything of that student
 //	delete   a teacher                       {}. A joinable assignment takes its class with it, unless that has more in it
 //
+// A change with close moves the deadline to now, by the server's clock. A later deadline undoes that.
+//
 // A join's text is optional, and is not stored. A hand-in of that text is dated from the join, so waiting to join makes no one late.
 //
 // base is optional: the SHA-256 of the newest text that the device has seen, or "" for none. If another device has stored a different

@@ -24,6 +24,7 @@ type Request struct {
 	Class   string `json:"class,omitempty"`
 	Access  string `json:"access,omitempty"`
 	Locked  *bool  `json:"locked,omitempty"`
+	Close   bool   `json:"close,omitempty"` // in place of Due: the deadline is now, unless it has passed
 	Name    string `json:"name,omitempty"`
 	Text    string `json:"text,omitempty"`
 	Late    bool   `json:"late,omitempty"`

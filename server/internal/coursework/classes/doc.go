@@ -47,6 +47,7 @@
 //	delete        teacher                               {}
 //	admit         teacher   student                     [Roster]
 //	refuse        teacher   student                     [Roster]
+//	hand-ins      teacher   student                     [HandIns]
 //	merge         teacher   student into lost           [Roster]. With lost, the keys that into had until now stop working
 //	unmerge       teacher   student                     [Roster]
 //	rename        teacher   student name                [Roster]

@@ -136,6 +136,11 @@ func (c *class) joinByName(ctx context.Context, name, key string) (string, error
 // ChangeAssignment sets the deadline. For a joinable assignment, it also postpones the deletion, and locks or unlocks it.
 func (s Store) ChangeAssignment(ctx context.Context, r assignments.Request) (assignments.Roster, error) {
 	err := s.teachAssignment(ctx, r, func(ctx context.Context, c *class) error {
+		if r.Due != 0 || r.Close {
+			if err := c.addNews(ctx); err != nil {
+				return err
+			}
+		}
 		switch {
 		case r.ID == c.Joinable:
 			return c.changeJoinable(ctx, r)

@@ -65,15 +65,27 @@ type Row struct {
 // A Student is a row with those that were merged into it.
 type Student struct {
 	Row
-	Merged []Row `json:"merged,omitempty"` // each can be separated again
+	Merged  []Row    `json:"merged,omitempty"`  // each can be separated again
+	Devices []string `json:"devices,omitempty"` // the four digits that each of their devices shows
+}
+
+// HandIns lists what one student has handed in.
+type HandIns struct {
+	Homework []HandIn `json:"homework"`
+}
+
+// A HandIn is a student's last submission for one homework.
+type HandIn struct {
+	Title string `json:"title"` // of the homework
+	At    int64  `json:"at"`
 }
 
 // A JoinRequest is a row that the teacher has to decide about.
 type JoinRequest struct {
 	Row
 	Digits   string `json:"digits"`             // four digits that the student's screen shows too
-	Namesake string `json:"namesake,omitempty"` // the ID of an earlier student with the same name
-	Admitted bool   `json:"admitted,omitempty"` // while joining was open; it is listed only because of the namesake
+	Namesake string `json:"namesake,omitempty"` // the ID of an earlier student with the same name, if there is just one
+	Admitted bool   `json:"admitted,omitempty"` // while joining was open; it is listed only because of a namesake
 }
 
 // A Roster lists the students in the order in which they joined.

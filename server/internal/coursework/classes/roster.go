@@ -1,6 +1,7 @@
 package classes
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -31,35 +32,79 @@ func (c *class) roster(ctx context.Context) (Roster, error) {
 	all := Roster{About: c.about(), Open: c.isOpen(), DeletesMax: c.deletesMax(), Students: []Student{}, Requests: []JoinRequest{}}
 	ids, err := c.readRows(ctx)
 	listed := func(id string) Row { return Row{Student: id, Name: c.rows[id].Name, Joined: c.rows[id].Joined} }
-	skeleton := func(id string) string { return c.store.Skeleton(c.rows[id].Name) }
-	first := map[string]string{} // the first student who has used each name
+	bySpelling := map[string][]string{} // the first two students who have used each, which is enough to tell one from several
 	for _, id := range ids {
 		if !c.isStudent(id, c.rows[id]) {
 			continue
 		}
 		student := Student{Row: listed(id)}
 		for _, other := range c.RowsOf(id) {
-			if name := skeleton(other); first[name] == "" {
-				first[name] = id
-			}
 			if other != id {
 				student.Merged = append(student.Merged, listed(other))
+			}
+			r, ok := c.rows[other]
+			if !ok { // it is lost
+				continue
+			}
+			student.Devices = append(student.Devices, r.Digits)
+			for _, spelling := range c.store.spellings(r.Name) {
+				if known := bySpelling[spelling]; len(known) < 2 && !slices.Contains(known, id) {
+					bySpelling[spelling] = append(known, id)
+				}
 			}
 		}
 		all.Students = append(all.Students, student)
 	}
 	for _, id := range ids {
-		r, namesake := c.rows[id], first[skeleton(id)]
-		waits := c.waits(id) || c.hasUnexplainedLockout(id)
-		mayBeDuplicate := c.isStudent(id, r) && !r.Checked && namesake != id
-		if namesake == c.merges.studentOf(id) {
-			namesake = ""
+		r := c.rows[id]
+		waits, unchecked := c.waits(id) || c.hasUnexplainedLockout(id), c.isStudent(id, r) && !r.Checked
+		if !waits && !unchecked {
+			continue
 		}
-		if waits || mayBeDuplicate {
-			all.Requests = append(all.Requests, JoinRequest{Row: listed(id), Digits: r.Digits, Namesake: namesake, Admitted: !waits})
+		namesakes := c.earlierNamesakes(id, bySpelling)
+		request := JoinRequest{Row: listed(id), Digits: r.Digits, Admitted: !waits}
+		if len(namesakes) == 1 {
+			request.Namesake = namesakes[0]
+		}
+		if waits || len(namesakes) > 0 {
+			all.Requests = append(all.Requests, request)
 		}
 	}
 	return all, err
+}
+
+// earlierNamesakes returns some students who have a row's name. If the row is a student's, they are only those who joined before it.
+func (c *class) earlierNamesakes(id string, bySpelling map[string][]string) (namesakes []string) {
+	for _, spelling := range c.store.spellings(c.rows[id].Name) {
+		students := bySpelling[spelling]
+		if own := slices.Index(students, c.merges.studentOf(id)); own >= 0 {
+			students = students[:own]
+		}
+		namesakes = append(namesakes, students...)
+	}
+	slices.Sort(namesakes)
+	return slices.Compact(namesakes)
+}
+
+// HandIns lists what a student has handed in, which helps the teacher tell namesakes apart.
+func (s Store) HandIns(ctx context.Context, r Request) (HandIns, error) {
+	return view(ctx, s, s.taught(r), func(c *class, ctx context.Context) (HandIns, error) {
+		if _, err := c.member(ctx, r.Student); err != nil {
+			return HandIns{}, err
+		}
+		handIns := []HandIn{}
+		all, err := c.allHomework(ctx)
+		for _, h := range all {
+			work, err := c.receipts(ctx, h.ID, r.Student)
+			if err != nil {
+				return HandIns{}, err
+			}
+			if last := cmp.Or(work.Late, work.OnTime); last != nil {
+				handIns = append(handIns, HandIn{Title: h.Title, At: last.At})
+			}
+		}
+		return HandIns{handIns}, err
+	})
 }
 
 // studentsMax allows for all who can join by an assignment's link, although a meeting has a seat fewer.

@@ -4,12 +4,8 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
-	"unicode"
 
 	"github.com/google/uuid"
-
-	"quorumlab/protocols/play/roomlog"
 )
 
 // A Seat is a member's place in a meeting. With their key as the secret, it is their pass for its room.
@@ -68,23 +64,6 @@ func (c *class) enterAsTeacher(ctx context.Context, id string) (Seat, error) {
 	}
 	_, err := c.meeting(ctx, id)
 	return c.teacherSeat(id), err
-}
-
-// shortName returns the first word and the last word's initial. It leaves space for a number that makes it unique in a room.
-func shortName(name string) string {
-	words := strings.Fields(name)
-	first := []rune(strings.TrimSuffix(words[0], ","))
-	short := string(first[:min(len(first), roomlog.NameMax-len(" O. 499"))])
-	for _, word := range slices.Backward(words[1:]) {
-		if initial := []rune(word)[0]; unicode.IsLetter(initial) { // not a student number
-			short += " " + string(initial) + "."
-			break
-		}
-	}
-	if short == "" || !roomlog.Legible(short) { // cutting can leave a joiner at the end
-		return "Student"
-	}
-	return short
 }
 
 // A Gate checks passes for the meetings of a class, as it was at one moment.

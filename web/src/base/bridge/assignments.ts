@@ -86,6 +86,8 @@ export interface Request {
   readonly class?: string;
   readonly access?: string;
   readonly locked?: boolean;
+  /** in place of Due: the deadline is now, unless it has passed */
+  readonly close?: boolean;
   readonly name?: string;
   readonly text?: string;
   readonly late?: boolean;

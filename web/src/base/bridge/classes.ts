@@ -14,6 +14,7 @@ export interface Responses {
   "delete": Record<never, never>;
   "admit": Roster;
   "refuse": Roster;
+  "hand-ins": HandIns;
   "merge": Roster;
   "unmerge": Roster;
   "rename": Roster;
@@ -99,6 +100,18 @@ export interface Grade extends Score {
   readonly withheld?: boolean;
 }
 
+/** A HandIn is a student's last submission for one homework. */
+export interface HandIn {
+  /** of the homework */
+  readonly title: string;
+  readonly at: number;
+}
+
+/** HandIns lists what one student has handed in. */
+export interface HandIns {
+  readonly homework: readonly HandIn[];
+}
+
 /** Home is a student's homework and grades. */
 export interface Home extends Status {
   readonly homework: readonly OwnHomework[];
@@ -133,9 +146,9 @@ export interface Idle {
 export interface JoinRequest extends Row {
   /** four digits that the student's screen shows too */
   readonly digits: string;
-  /** the ID of an earlier student with the same name */
+  /** the ID of an earlier student with the same name, if there is just one */
   readonly namesake?: string;
-  /** while joining was open; it is listed only because of the namesake */
+  /** while joining was open; it is listed only because of a namesake */
   readonly admitted?: boolean;
 }
 
@@ -285,6 +298,8 @@ export interface Status {
 export interface Student extends Row {
   /** each can be separated again */
   readonly merged?: readonly Row[];
+  /** the four digits that each of their devices shows */
+  readonly devices?: readonly string[];
 }
 
 /** A Submission is a version that a student has handed in. */

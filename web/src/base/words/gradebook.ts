@@ -68,10 +68,7 @@ export enum Words {
 
   name = "Name",
   rename = "Rename",
-  mergeWith = "Same student as",
-  choose = "Choose a student",
-  merge = "Merge",
-  mergeAbout = "Combines both rows under the name that you choose here. You can undo it.",
+  mergeAbout = "Combines this row with the student that you choose, under that student’s name. You can undo it.",
   mergedRows = "Merged into this row",
   undoMerge = "Undo merge",
   newLink = "New private link",
@@ -121,7 +118,7 @@ export const commentFor = (name: string): string => `Comment for ${name}`;
 export const commentNotSaved = (why: string): string => `A comment isn’t saved yet. ${why}`;
 export const joined = (name: string, ms: number): string => `${name}, joined ${format(ms, { dateStyle: "medium", timeStyle: "short" })}`;
 export const reconnect = (name: string, code: string): string =>
-  `If they have lost their link or device, have them press Join on this site, and enter ${code} and the name “${name}”. On the card that appears here, press “Same student, lost phone” to sign out their old devices, or “Same student” to keep them.`;
+  `If they have lost their link or device, have them press Join on this site, and enter ${code} and the name “${name}”. On the card that appears here, press “Same student as…” and choose them. Select “Lost phone” to sign out their old devices.`;
 export const newLinkQuestion = (name: string): string =>
   `Create a new private link for ${name}? Their old link and devices will stop working. Their work and grades stay.`;
 export const lostReceipts = (n: number): string =>

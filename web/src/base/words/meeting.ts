@@ -6,9 +6,6 @@ export enum Words {
   requests = "Requests to join",
   admit = "Admit",
   refuse = "Refuse",
-  same = "Same student",
-  lost = "Same student, lost phone",
-  lostHelp = "“Lost phone” also signs out their other devices.",
   different = "New student",
   noClassYet = "A class keeps its code, students and results all term. If you have one on another computer, open its private link first.",
   newClass = "New class",
@@ -39,12 +36,12 @@ export enum Words {
 }
 
 export const asksToJoin = (name: Put): string => `${name} is asking to join`;
-export const joinedTwice = (name: Put): string => `${name} has joined again`;
+export const joinedTwice = (name: Put): string => `${name} may have joined again`;
 export const checkDigits = (digits: Put): string => `Their screen shows ${digits}.`;
 export const checkNamesake = (digits: Put): string =>
   `That name is already on the roster. Ask whether the new device shows ${digits}.`;
 export const checkJoined = (digits: Put): string =>
-  `That name is on the roster twice. Ask whether the new device shows ${digits} when they press their avatar.`;
+  `That name is on the roster more than once. Ask whether the new device shows ${digits} when they press their avatar.`;
 export const yourDigits = (digits: Put): string => `If your teacher asks, this device’s number is ${digits}.`;
 export const waiting = (n: number): string => `${n} waiting`;
 export const teach = (name: Put): string => `Teach ${name}`;

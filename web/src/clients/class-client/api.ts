@@ -4,7 +4,7 @@ import type { Request, Responses } from "../../base/bridge/classes";
 import type { Pass } from "../room-client/model";
 import { ask } from "../room-client/passes";
 import type {
-  About, ClassKey, Home, Homework, MeetingResults, Overview, Review, Roster, Row, SavedColumn, Score, Status,
+  About, ClassKey, HandIn, Home, Homework, MeetingResults, Overview, Review, Roster, Row, SavedColumn, Score, Status,
 } from "./model";
 
 const post = <Verb extends keyof Responses>(verb: Verb, body: Request): Promise<Responses[Verb]> => ask(`/rooms/classes/${verb}`, body);
@@ -44,6 +44,9 @@ export const deleteClass = (teacher: ClassKey): Promise<unknown> => send("delete
 export const admit = (teacher: ClassKey, student: string): Promise<Roster> => send("admit", teacher, { student });
 /** Only for someone who is waiting. */
 export const refuse = (teacher: ClassKey, student: string): Promise<Roster> => send("refuse", teacher, { student });
+/** A student's last submission for each homework. */
+export const handIns = async (teacher: ClassKey, student: string): Promise<readonly HandIn[]> =>
+  (await send("hand-ins", teacher, { student })).homework;
 /** Makes a request or a student part of another student. With lost, the keys of that student's earlier devices stop working. */
 export const merge = (teacher: ClassKey, student: string, into: string, lost = false): Promise<Roster> =>
   send("merge", teacher, { student, into, lost });

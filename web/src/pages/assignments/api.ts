@@ -42,6 +42,8 @@ export const handIn = (me: StudentKey, text: string, base: string, init?: Reques
 export const roster = (me: TeacherKey): Promise<Roster> => post("roster", me);
 export const read = (me: TeacherKey, student: string, late: boolean): Promise<Submission> => post("read", { ...me, student, late });
 export const changeDeadline = (me: TeacherKey, due: number): Promise<Roster> => post("change", { ...me, due });
+/** Moves the deadline to now, by the server's clock, unless it has passed. */
+export const closeNow = (me: TeacherKey): Promise<Roster> => post("change", { ...me, close: true });
 /** Only for a joinable assignment. All of the student's old keys stop working. */
 export const relink = (me: TeacherKey, student: string): Promise<Link> => post("relink", { ...me, student });
 export const archive = (me: TeacherKey): Promise<Blob> => ask("/rooms/assignments/archive", me, { read: (answer) => answer.blob() });

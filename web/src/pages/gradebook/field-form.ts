@@ -5,9 +5,7 @@ import { h, newId } from "../../base/dom/dom";
 import { Words } from "../../base/words/gradebook";
 
 /** If save is refused, the form says why and keeps the value. */
-export function fieldForm(
-  label: string, field: HTMLInputElement | HTMLSelectElement, action: string, save: (value: string) => Promise<unknown>,
-): HTMLElement {
+export function fieldForm(label: string, field: HTMLInputElement, action: string, save: (value: string) => Promise<unknown>): HTMLElement {
   const status = h("p", { role: "status" });
   const submit = (e: Event): void => {
     e.preventDefault();

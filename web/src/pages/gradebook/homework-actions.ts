@@ -74,7 +74,7 @@ export class HomeworkActions {
     };
     const dialog = showDialog(roster.title, h("div", { class: "ql-assign-settings" },
       roster.joinable && h("div", {}, later(siteAddress().then((site) => studentsLink(site, key.id))), help(Words.lockLink)),
-      deadlineForm(key, roster, () => void this.refresh()),
+      deadlineForm(key, { ...roster, now: this.record.now }, () => void this.refresh()),
       archiveButton(key, roster.title),
       confirmed(Assign.deleteAssignment, roster.joinable ? Words.deleteJoinableQuestion : Assign.deleteAssignmentQuestion, remove)));
   }

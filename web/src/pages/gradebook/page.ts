@@ -53,11 +53,11 @@ class Gradebook {
   constructor(private readonly root: HTMLElement, private readonly access: Access) {
     const { teacher, overview } = access, body = h("div", { class: "ql-results-page" });
     this.#term = new Term(teacher, overview, () => this.#updateSoon());
-    this.#source = new ClassSource(this.#term, () => this.#results.namesHidden);
+    this.#requests = new JoinRequests(teacher, () => void this.#term.refresh());
+    this.#source = new ClassSource(this.#term, this.#requests, () => this.#results.namesHidden);
     this.#results = new ResultsPage(body, this.#source, numbering(teacher.id));
     this.#groups = new ColumnGroups(this.#results.grid.element);
     this.#title = new TitleRow(this.#term, teacher);
-    this.#requests = new JoinRequests(teacher, () => void this.#term.refresh());
     this.#flood = new FloodNotice(this.#term, () => this.#results.grid.focus());
     this.#results.grid.element.before(this.#problems, this.#meetingBar);
     body.append(h("div", { class: "ql-gradebook-side" },

@@ -1,5 +1,6 @@
 // A class as the source of the results grid: the whole term, or one meeting's answers.
 
+import type { JoinRequests } from "../../assembly/class-ui/requests";
 import { h } from "../../base/dom/dom";
 import type { Column, Source } from "../results/model";
 import { Words as Assign } from "../../base/words/assign";
@@ -29,7 +30,7 @@ export class ClassSource implements Source {
   readonly #links = new WeakMap<MeetingRecord, HTMLElement>();
   readonly #homework = new WeakMap<HomeworkRecord, { readonly column: HomeworkColumn; readonly actions: HomeworkActions }>();
 
-  constructor(private readonly term: Term, private readonly namesHidden: () => boolean) {}
+  constructor(private readonly term: Term, private readonly requests: JoinRequests, private readonly namesHidden: () => boolean) {}
 
   update(): void {
     const { overview, viewed, refusal } = this.term;
@@ -69,7 +70,7 @@ export class ClassSource implements Source {
   studentControls(id: string): HTMLElement | undefined {
     if (this.namesHidden()) return h("p", {}, Words.showNamesFirst);
     const student = this.term.overview.students.find((s) => s.student === id);
-    return student && studentControls(this.term, student);
+    return student && studentControls(this.term, this.requests, student);
   }
 
   studentRevision(id: string): string {

@@ -5,10 +5,12 @@ import { help, report } from "../assignments/teacher/settings";
 import * as api from "../../clients/class-client/api";
 import type { Row, Student } from "../../clients/class-client/model";
 import { privateLinkButtons } from "../../assembly/class-ui/private-link";
+import type { JoinRequests } from "../../assembly/class-ui/requests";
 import { fill, h, newId } from "../../base/dom/dom";
 import { confirmed, part } from "../results/detail";
 import * as Say from "../../base/words/gradebook";
 import { Words } from "../../base/words/gradebook";
+import * as Same from "../../base/words/same-student";
 import { fieldForm } from "./field-form";
 import type { Term } from "./term";
 import { undoJoinsButton } from "./undo-joins";
@@ -16,13 +18,10 @@ import { undoJoinsButton } from "./undo-joins";
 /** Names need not be unique, so each has the time when it joined. */
 const described = ({ name, joined }: Row): string => Say.joined(name, joined);
 
-function mergeForm(term: Term, student: string): HTMLElement | undefined {
-  const others = term.overview.students.filter((s) => s.student !== student).sort((a, b) => a.name.localeCompare(b.name));
-  if (others.length === 0) return undefined;
-  const select = h("select", {}, h("option", { value: "" }, Words.choose), ...others.map((s) => h("option", { value: s.student }, described(s))));
-  const form = fieldForm(Words.mergeWith, select, Words.merge, (into) => api.merge(term.teacher, student, into).then(() => term.refresh()));
-  form.append(help(Words.mergeAbout));
-  return form;
+function mergeButton(requests: JoinRequests, student: Student): HTMLElement {
+  const click = (): void => requests.chooseStudent(student, student.devices ?? []);
+  return h("div", {}, help(Same.joined(student.joined, student.devices ?? [])),
+    h("button", { type: "button", class: "ql-b", click }, Same.Words.sameAs), help(Words.mergeAbout));
 }
 
 function mergedRow(term: Term, row: Row): HTMLElement {
@@ -50,13 +49,13 @@ function reconnection({ homework, overview: { id, name, code } }: Term, student:
   return h("div", {}, help(Words.newLinkAbout), confirmed(Words.newLink, Say.newLinkQuestion(student.name), renew), link);
 }
 
-export function studentControls(term: Term, row: Student): HTMLElement {
+export function studentControls(term: Term, requests: JoinRequests, row: Student): HTMLElement {
   const { student, name, merged = [] } = row;
   const rename = (to: string): Promise<void> => api.rename(term.teacher, student, to).then(() => term.refresh());
   const remove = (): Promise<void> => api.remove(term.teacher, student).then(() => term.refresh());
   return h("div", { class: "ql-assign-settings" },
     fieldForm(Words.name, h("input", { value: name, dir: "auto", autocomplete: "off" }), Words.rename, rename),
-    mergeForm(term, student),
+    term.overview.students.length > 1 && mergeButton(requests, row),
     merged.length > 0 && part(Words.mergedRows, "", ...merged.map((other) => mergedRow(term, other))),
     reconnection(term, row),
     confirmed(Words.deleteStudent, Say.deleteStudentQuestion(name), remove),

@@ -5,7 +5,7 @@ import { reasonOf } from "../../results/detail";
 import { download, fileName } from "../../../features/share/download";
 import * as Say from "../../../base/words/assign";
 import { Words } from "../../../base/words/assign";
-import { archive, changeDeadline, type About, type TeacherKey } from "../api";
+import { archive, changeDeadline, closeNow, type About, type Roster, type TeacherKey } from "../api";
 import { deadlineOf, inputValue, latestValue, zoneNote } from "./deadline";
 
 export const help = (text: string): HTMLElement => h("p", { class: "small dim" }, text);
@@ -18,18 +18,47 @@ export async function report(status: HTMLElement, request: () => Promise<string>
   setText(status, text);
 }
 
+/** Changes the deadline, or moves it to now. about.now must be recent. */
 export function deadlineForm(key: TeacherKey, about: About, changed: () => void): HTMLElement {
   const id = newId(), status = h("p", { role: "status" });
-  const input = h("input", { id, class: "ql-in", type: "datetime-local", required: true, value: inputValue(about.due), max: latestValue(about.now) });
-  const submit = (e: Event): void => {
-    e.preventDefault();
+  const input = h("input", { id, class: "ql-in", type: "datetime-local", required: true, max: latestValue(about.now) });
+  const toggle = h("button", { type: "button", class: "ql-b", click: pressToggle });
+  const closing = h("div", {}, toggle, help(Words.closeHelp));
+  let current = about;
+  /** The deadline that closing has replaced. */
+  let undoTo: number | undefined;
+
+  function show(): void {
+    input.value = inputValue(current.due);
+    setText(toggle, undoTo ? Words.undoClose : Words.closeNow);
+    closing.hidden = !undoTo && current.due < current.now;
+  }
+
+  function send(request: Promise<Roster>, replaced?: number): void {
     void report(status, async () => {
-      const { due, deletes } = await changeDeadline(key, deadlineOf(input.value));
+      current = await request;
+      undoTo = replaced;
+      show();
       changed();
-      return `${Say.due(due)} ${Say.deletes(deletes)}`;
+      return replaced ? Words.closed : `${Say.due(current.due)} ${Say.deletes(current.deletes)}`;
     });
-  };
-  return h("form", { submit }, h("label", { for: id }, Words.deadline), h("div", {}, input, h("button", { class: "ql-b" }, Words.changeDeadline)), status, help(`${zoneNote()} ${Words.deadlineHelp}`));
+  }
+
+  function pressToggle(e: Event): void {
+    const isDoubleClick = (e as MouseEvent).detail > 1;
+    if (isDoubleClick) return;
+    if (undoTo) send(changeDeadline(key, undoTo));
+    else send(closeNow(key), current.due);
+  }
+
+  function submit(e: Event): void {
+    e.preventDefault();
+    send(changeDeadline(key, deadlineOf(input.value)));
+  }
+
+  show();
+  return h("form", { submit }, h("label", { for: id }, Words.deadline), h("div", {}, input, h("button", { class: "ql-b" }, Words.changeDeadline)),
+    help(`${zoneNote()} ${Words.deadlineHelp}`), closing, status);
 }
 
 export function archiveButton(key: TeacherKey, title: string): HTMLElement {
