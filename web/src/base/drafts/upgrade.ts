@@ -6,6 +6,7 @@
 //   ql-student:ID           an assignment's record, whose member "earlier" has the versions that another device's replaced
 
 import { keysWith } from "./browser";
+import { exampleOrigin, linkOrigin } from "./origin";
 import { keep, newDraftId, readCurrent, write, type Version } from "./versions";
 
 interface OldRecord extends Partial<Version> {
@@ -20,7 +21,8 @@ const adopt = (storage: Storage, name: string, text: string, at = 0): void => wr
 /** Each gets the rest of the key and the entry, and returns what stays of the entry, if anything. */
 const moves: Record<string, (storage: Storage, id: string, entry: string) => string | undefined> = {
   "ql-lab-draft:"(storage, id, code) {
-    adopt(storage, id === "new" ? "program#" : /^new[/#]/.test(id) ? `program#${newDraftId()}` : `lab/${id}#`, code);
+    const [free, example, link] = /^new(?:\/([^#]+))?(#.*)?$/.exec(id) ?? [], origin = link ? linkOrigin(link) : example && exampleOrigin(example);
+    adopt(storage, free ? `program#${origin ? origin + newDraftId() : ""}` : `lab/${id}#`, code);
     return undefined;
   },
   "ql-design/"(storage, id, entry) {
