@@ -62,8 +62,9 @@ func (s *Server) freeLab(w http.ResponseWriter, r *http.Request) {
 	words := s.words.Labs
 	page := pages.FreeLab{Frame: s.labFrame(r, words.Free, words.FreeAbout), Examples: labExamples(), InRoom: namesRoom(r)}
 	if file := r.URL.Query().Get("example"); file != "" {
+		page.Asked = file
 		if current, ok := formerExamples[file]; ok {
-			page.Asked, file = file, current
+			file = current
 		}
 		if page.First = slices.IndexFunc(page.Examples, func(e pages.LabExample) bool { return e.File == file }); page.First < 0 {
 			s.missing(w, r, words.NotFound, pages.Put(words.NotFoundCalled, "name", file))

@@ -103,10 +103,10 @@ func TestALessonLinksToAnEditableProgram(t *testing.T) {
 		links := s.Server.labsAfter(id, false)
 		has(t, s, links[len(links)-1].Path, `data-lab="new/`+file+`"`)
 	}
-	for _, file := range []string{"abd.py", "backup.py", "gossip.py", "raft.py", "twophase.py"} { // withdrawn, but their drafts are kept
+	for _, file := range []string{"abd.py", "backup.py", "counter.py", "gossip.py", "raft.py", "twophase.py"} { // withdrawn, but their drafts are kept
 		has(t, s, "/labs/new?example="+file, `data-lab="new/`+file+`"`)
 	}
-	has(t, s, "/labs/new?example=counter.py", `data-lab="new"`)
+	has(t, s, "/labs/new", `data-lab="new"`)
 	if r := s.ask(t, "GET", "/labs/new?example=none.py"); r.StatusCode != http.StatusNotFound {
 		t.Errorf("an unknown example gives %d", r.StatusCode)
 	}

@@ -1,7 +1,6 @@
 package pages
 
 import (
-	"cmp"
 	"net/url"
 	"strconv"
 
@@ -57,16 +56,16 @@ type FreeLab struct {
 	Frame
 	Examples []LabExample
 	First    int    // the example that it starts with
-	Asked    string // the name by which the URL asked for it, if that is a former one
+	Asked    string // the name by which the URL asked for it, which may be a former one, or ""
 	InRoom   bool   // the URL names a room, which supplies the text
 }
 
-// draft names the reader's draft. Each starting example has one, so that following a lesson's link never hides other work.
+// draft tells the script what to open: the reader's main draft, or an example as a separate one.
 func (m FreeLab) draft() string {
-	if m.First == 0 {
+	if m.Asked == "" {
 		return "new"
 	}
-	return "new/" + cmp.Or(m.Asked, m.Examples[m.First].File)
+	return "new/" + m.Asked
 }
 
 // A LabExample is a program, with or without a scenario.

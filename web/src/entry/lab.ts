@@ -2,6 +2,8 @@
 
 import { offerHandIn } from "../pages/assignments/student/work";
 import type { QuorumLab } from "../assembly/element/quorum-lab";
+import { exampleOrigin, linkOrigin } from "../base/drafts/origin";
+import { namedDraft } from "../pages/lab/address";
 import { Checks } from "../pages/lab/checks";
 import { offerScrolling } from "../pages/lab/overflow";
 import { part } from "../pages/lab/page";
@@ -16,13 +18,15 @@ import { Words } from "../base/words/lab";
 function startLab(id: string, lab: LabParts, figure: QuorumLab): void {
   figure.classList.add("graded");
   const codeTab = part("code-tab"), showCode = (): void => tabs.select(codeTab);
-  const source = new Source({ draft: id, fileName: `${id}.py`, show: showCode });
+  const source = new Source({ subject: `lab/${id}`, fileName: `${id}.py`, show: showCode }), named = namedDraft();
+  if (named !== undefined) source.openNamed(named);
   const tabs: Tabs = new Tabs(codeTab.parentElement ?? codeTab, (tab) => void (tab === codeTab && source.load()));
   const preview = new Preview(figure, source, lab), checks = new Checks(id, source, preview, showCode);
   source.listeners.add(() => {
     preview.edited();
     checks.edited();
   });
+  part("share").addEventListener("click", () => void share(figure, preview));
   source.submitted = () => void checks.run();
   part("start").addEventListener("click", () => void source.focus());
   tabs.select(source.untouched ? part("task-tab") : codeTab);
@@ -43,24 +47,32 @@ function startLab(id: string, lab: LabParts, figure: QuorumLab): void {
 /** The run in the page's URL, if it has one. A damaged link gives an error. */
 const linkedRun = async (): Promise<Link | Error | undefined> => (/^#\d+\./.test(location.hash) ? decode(location.hash).catch((e: unknown) => e as Error) : undefined);
 
+/** id is "new", or "new/FILE" if the URL asks for an example. The page then has that example's code. */
 async function startFreeEditor(id: string, figure: QuorumLab): Promise<void> {
   const found = await linkedRun(), link = found instanceof Error ? undefined : found;
-  // Each link has its own draft, so that opening one never overwrites the reader's work.
-  const source = new Source({ draft: link ? id + location.hash : id, fileName: "protocol.py", starter: link?.text, show: () => undefined });
-  const preview = new Preview(figure, source), examples = part("examples") as HTMLSelectElement;
+  const menu = part("examples") as HTMLSelectElement, [, asked] = id.split("/"), served = part("editor").querySelector("code")?.textContent ?? "";
+  const examples = new Map([...menu.options].filter((o) => o.value).map((o) => [exampleOrigin(o.value), o.dataset["text"] ?? ""]));
+  const source = new Source({ subject: "program", fileName: "protocol.py", starter: [...examples.values()][0], examples, show: () => undefined });
+  const named = namedDraft();
+  if (link) source.openSeparate(link.text, linkOrigin(location.hash), Words.fromLink);
+  else if (named !== undefined) source.openNamed(named);
+  else if (asked) source.openSeparate(served, exampleOrigin(asked), Words.fromExample);
+  if (found instanceof Error) source.say(found.message, true);
+
+  const preview = new Preview(figure, source);
   source.listeners.add(() => {
     preview.edited();
     // Let the reader choose the same example again.
-    if (examples.selectedOptions[0]?.dataset["text"] !== source.code) examples.value = "";
+    if (menu.selectedOptions[0]?.dataset["text"] !== source.code) menu.value = "";
   });
-  examples.addEventListener("change", () => {
-    const text = examples.selectedOptions[0]?.dataset["text"];
+  menu.addEventListener("change", () => {
+    const origin = exampleOrigin(menu.value), text = examples.get(origin);
     if (text === undefined) return;
-    source.replace(text, Say.opened(examples.value));
+    source.openSeparate(text, origin, Say.opened(menu.value));
     void preview.run({ event: 0 });
   });
+  part("share").addEventListener("click", () => void share(figure, preview));
   addEventListener("hashchange", () => /^#\d+\./.test(location.hash) && location.reload());
-  if (found) source.say(found instanceof Error ? found.message : Words.fromLink, !link);
   void source.load();
   await preview.run(link ? { event: link.event, ...(link.time > 0 && { time: link.time }) } : { event: 0 });
   // A link to a moment is about the run, which on a phone is below the code.
@@ -71,7 +83,6 @@ async function startFreeEditor(id: string, figure: QuorumLab): Promise<void> {
 const figure = document.querySelector<QuorumLab>("quorum-lab"), { lab = "", module, scenario } = document.querySelector<HTMLElement>("[data-lab]")?.dataset ?? {};
 if (figure) {
   offerScrolling(part("run"), figure);
-  part("share").addEventListener("click", () => void share(figure));
   if (module !== undefined && scenario !== undefined) startLab(lab, { module, scenario }, figure);
   else void startFreeEditor(lab, figure);
 }

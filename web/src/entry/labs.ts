@@ -1,6 +1,6 @@
 // The list of labs: shows the reader's best score for each.
 
-import { readScore } from "../pages/lab/storage";
+import { readScore } from "../pages/lab/scores";
 import * as Say from "../base/words/lab";
 
 function showScores(): void {

@@ -65,7 +65,6 @@ func receiptCode(work string) string { return fmt.Sprintf("%x", sha256.Sum256([]
 
 func TestALabIsHandedInOnAPhoneAndContinuedOnALaptop(t *testing.T) {
 	t.Parallel()
-	const draft = `localStorage.getItem('ql-lab-draft:at-most-once-rpc')`
 	link := studentLink(t, "lab/at-most-once-rpc")
 	right, wrong := rpcSolutions(t)
 
@@ -91,21 +90,22 @@ func TestALabIsHandedInOnAPhoneAndContinuedOnALaptop(t *testing.T) {
 	laptop.handInPress("Hand in")
 	laptop.handInAs("ada")
 	laptop.handInSays("open your private link")
-	laptop.must("the refusal leaves the draft", draft+` === `+text(wrong))
+	laptop.must("the refusal leaves the draft", rpcDraft+` === `+text(wrong))
 
 	laptop.do(chromedp.Navigate(private))
 	laptop.studentSees("Ada · device number")
 	laptop.studentPresses("Open")
 	laptop.handInPress("Use the other version")
-	laptop.until("the phone's work is here", handInStatus+`.startsWith('Handed in') && `+draft+` === `+text(right))
+	laptop.until("the phone's work is here", handInStatus+`.startsWith('Handed in') && `+rpcDraft+` === `+text(right))
 	laptop.handInPress("Details")
-	laptop.handInSays("Replaced versions")
+	laptop.handInPress("Earlier versions")
+	laptop.until("the replaced version is there", `document.querySelector('.ql-versions pre')?.textContent.includes('seq != ')`)
 
 	// Earlier releases gave out links to the assignment itself.
 	_, key, _ := strings.Cut(private, "#student=")
 	earlier := link + "#student=0123456789abcdef01234567." + key
 	tablet := open(t, earlier, desktop)
-	tablet.until("the link opens her work", handInStatus+`?.startsWith('Handed in') && `+draft+` === `+text(right))
+	tablet.until("the link opens her work", handInStatus+`?.startsWith('Handed in') && `+rpcDraft+` === `+text(right))
 	tablet.must("the key has left the address", `!location.hash && !history.state`)
 	classmate.do(chromedp.Navigate(site + earlier))
 	classmate.studentSees("You opened Ada’s private link, but Bob is signed in")

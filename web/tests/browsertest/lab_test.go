@@ -12,6 +12,9 @@ import (
 
 const rpcLab = "/labs/at-most-once-rpc"
 
+// rpcDraft is the text of that lab's main draft, or undefined.
+const rpcDraft = `JSON.parse(localStorage.getItem('ql-draft:lab/at-most-once-rpc#'))?.text`
+
 const labHelpers = `
 	window.inEditor = (selector) => document.getElementById('lab-editor').shadowRoot?.querySelector(selector);
 	window.labText = (name) => document.getElementById('lab-' + name).textContent;`
@@ -99,7 +102,6 @@ func TestALabFromAnErrorToAFullScore(t *testing.T) {
 func TestTwoPeopleShareALabButNotTheirDraftsOrChecks(t *testing.T) {
 	t.Parallel()
 	const (
-		draft     = `localStorage['ql-lab-draft:at-most-once-rpc']`
 		firstLine = `inEditor('.cm-content')?.textContent`
 		revisers  = `lab.room.log.filter(e => e.is === 'revise').map(e => e.by).join()`
 	)
@@ -108,7 +110,7 @@ func TestTwoPeopleShareALabButNotTheirDraftsOrChecks(t *testing.T) {
 	host.pasteCode("# host\n" + right)
 	host.invites()
 	guest := open(t, "/labs", desktop)
-	guest.run(draft + ` = ` + text("# draft\n"+right))
+	guest.run(`localStorage['ql-lab-draft:at-most-once-rpc'] = ` + text("# draft\n"+right))
 	guest.do(chromedp.Navigate(site + get[string](host, `location.pathname + location.search`)))
 	guest.inRoom()
 	guest.run(labHelpers)
@@ -121,10 +123,61 @@ func TestTwoPeopleShareALabButNotTheirDraftsOrChecks(t *testing.T) {
 	host.click(`document.querySelector('.ql-conflict button')`)
 	host.until("the host takes the guest's code", firstLine+`.startsWith('# guest') && labText('verdict') === 'This run passes.'`)
 	host.must("only the guest's edit was sent", revisers+` === '2'`)
-	host.must("the host's draft is the host's", draft+`.startsWith('# broken')`)
-	guest.must("the guest's draft is unchanged", draft+`.startsWith('# draft')`)
+	host.must("the host's draft is the host's", rpcDraft+`.startsWith('# broken')`)
+	guest.must("the guest's draft is unchanged", rpcDraft+`.startsWith('# draft')`)
+	guest.must("the guest's edit is a separate draft", `Object.entries(localStorage).some(([k, v]) => k.startsWith('ql-draft:') && v.includes('# guest'))`)
 
 	host.failCheck()
 	host.must("the counterexample is private", `!lab.figure.player.session.shared`)
 	guest.must("the guest has no results", `!document.querySelector('#lab-checks [data-status]') && labText('run-heading') === 'Run'`)
+}
+
+// codeStarts waits until the editor's code starts with a text.
+func (p *tab) codeStarts(start string) {
+	p.Helper()
+	p.until("the code starts with "+start,
+		`document.getElementById('lab-editor')?.shadowRoot?.querySelector('.cm-content').textContent.startsWith(`+text(start)+`)`)
+}
+
+func TestTheFreeEditorKeepsEachExampleAndLinkAsASeparateDraft(t *testing.T) {
+	t.Parallel()
+	p := figure(t, "/labs/new", desktop)
+	p.pasteCode("# mine\n")
+	p.until("the advice is about Python", `labText('verdict').startsWith('There is no program yet')`)
+	p.run(`const menu = document.getElementById('lab-examples'); menu.value = 'paxos.py'; menu.dispatchEvent(new Event('change'))`)
+	p.pasteCode("# broken\nclass (")
+	p.do(chromedp.Reload())
+	p.codeStarts("# broken")
+	p.click(`document.getElementById('lab-share')`)
+	p.until("there is a link", `document.querySelector('dialog input')`)
+	link := get[string](p, `document.querySelector('dialog input').value`)
+
+	p.do(chromedp.Navigate(link))
+	p.codeStarts("# broken")
+	p.pasteCode("# edited\n")
+	p.do(chromedp.Navigate(link))
+	p.codeStarts("# broken")
+	p.studentPresses("Open my edits")
+	p.codeStarts("# edited")
+
+	p.studentPresses("Earlier versions")
+	const mine = `[...document.querySelectorAll('.ql-versions label')].find(l => l.textContent.includes('# mine'))`
+	p.until("the first program is listed", mine)
+	p.click(mine)
+	p.click(`document.querySelector('.ql-versions .main')`)
+	p.codeStarts("# mine")
+	p.must("the address is the main draft's", `!location.search && !location.hash`)
+}
+
+func TestALabFollowsAnotherTabAndSaysWhenItCannotSave(t *testing.T) {
+	t.Parallel()
+	p := open(t, rpcLab, desktop)
+	p.pasteCode("# first\n")
+	// A frame's storage events reach the page as another tab's do.
+	p.run(`document.body.appendChild(document.createElement('iframe')).contentWindow.localStorage
+		.setItem('ql-draft:lab/at-most-once-rpc#', JSON.stringify({text: '# solved', at: Date.now()}))`)
+	p.codeStarts("# solved")
+	p.run(`Storage.prototype.setItem = () => { throw new Error('full') }`)
+	p.pasteCode("# more\n")
+	p.until("the page says so", `labText('message').startsWith('Not saved')`)
 }

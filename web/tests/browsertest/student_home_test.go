@@ -48,7 +48,6 @@ func (p *tab) studentTypes(field, value string) {
 func TestAStudentJoinsOnceHandsInAndSeesTheGrade(t *testing.T) {
 	t.Parallel()
 	prereq.Require(t, prereq.NodeModules)
-	const draft = `localStorage.getItem('ql-lab-draft:at-most-once-rpc')`
 	small, large := phone, desktop
 	small.allow, large.allow = "401|403|404|409", "400"
 
@@ -136,7 +135,7 @@ func TestAStudentJoinsOnceHandsInAndSeesTheGrade(t *testing.T) {
 	p.run(`location.hash = 'student=` + adasKey + `'`)
 	p.studentPresses("Sign out and remove the work")
 	p.studentSees("Ada Lovelace · device number")
-	p.must("nothing of Ben's is left", draft+` === null && !JSON.stringify(localStorage).includes('Ben')`)
+	p.must("nothing of Ben's is left", rpcDraft+` === undefined && !JSON.stringify(localStorage).includes('Ben')`)
 	p.must("the key has left the address", `!location.hash && !history.state.student`)
 
 	// Her page joins a meeting by itself, unless she has come out of it.

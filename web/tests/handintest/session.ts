@@ -1,8 +1,11 @@
 // Runs each case in a new world, and prints JSON: its failure, or "", by its name.
 
 import { textMax } from "../../src/base/bridge/coursework-limits";
+import { Drafts } from "../../src/base/drafts/drafts";
+import { Shelf } from "../../src/pages/assignments/student/shelf";
 import { needsName, warning } from "../../src/pages/assignments/student/status";
 import { Words } from "../../src/base/words/hand-in";
+import { Profile } from "../internal/profile";
 import { Device, due, starter, World } from "./world";
 
 function same(got: unknown, want: unknown): void {
@@ -10,7 +13,7 @@ function same(got: unknown, want: unknown): void {
 }
 
 const handedIn = (d: Device, attempt: number): void => same(d.status.replace(/^Handed in .*, /, ""), `attempt ${attempt}`);
-const earlier = (d: Device): string[] => d.session.earlier.map((v) => v.text);
+const earlier = (d: Device): string[] => d.session.draft.earlier.map((v) => v.text);
 const refusal = ({ session: { attempt } }: Device): string | false => attempt?.is === "refused" && attempt.why.code;
 
 /** A device on which Ada has handed in "one". */
@@ -37,6 +40,25 @@ function inClass(world: World): Device {
   world.joinable = false;
   if (!world.students.has("Ada")) world.students.set("Ada", { name: "Ada", key: "class key" });
   return Object.assign(new Device(world), { classKey: "class key" });
+}
+
+/** Opens the homework as a student with a working key for the class. */
+async function signIn(world: World, d: Device, name: string, key = `${name}'s key`): Promise<void> {
+  world.joinable = false;
+  world.students.set(name, { ...world.students.get(name), name, key });
+  d.classKey = key;
+  await d.reload();
+  await world.pass(0);
+}
+
+/** A shared computer on which Ada has handed in "one", and has then written "unsent". */
+async function sharedComputer(world: World): Promise<Device> {
+  const d = new Device(world);
+  await signIn(world, d, "Ada");
+  d.type("one");
+  await d.session.handIn();
+  d.type("unsent");
+  return d;
 }
 
 const cases: Record<string, (world: World) => Promise<void>> = {
@@ -178,8 +200,8 @@ const cases: Record<string, (world: World) => Promise<void>> = {
       d.type(`draft ${i}`);
       await world.pass(1000);
     }
-    d.borrowed = true;
-    d.type("a room's");
+    d.code.receive("a room's");
+    d.type("a room's, edited");
     await world.pass(60_000);
     same([world.requests.slice(2), world.newest("Ada")], [["draft", "draft", "draft"], "draft 59"]);
   },
@@ -226,28 +248,136 @@ const cases: Record<string, (world: World) => Promise<void>> = {
     same([refusal(first), first.session.conflict?.text, world.newest("Ada")], ["stale", "newer", "newer"]);
     await first.session.resolve("here");
     await world.pass(0);
-    same([world.newest("Ada"), earlier(first)], ["stale", ["newer"]]);
+    same([world.newest("Ada"), earlier(first)], ["stale", ["newer", "one"]]);
     await first.session.restore("newer");
     same([first.text, earlier(first)[0]], ["newer", "stale"]);
   },
 
-  async "a stale tab stays stale after a reload"(world) {
-    const first = await ada(world), second = new Device(world);
-    [second.storage, second.text] = [first.storage, first.text];
-    await second.reload();
-    second.type("newer");
-    await second.session.saveDraft();
-    first.type("stale");
+  async "two tabs take turns without a conflict"(world) {
+    const first = await ada(world), second = await first.newTab();
+    for (const [i, tab] of [second, first, second].entries()) {
+      tab.type(`draft ${i}`);
+      first.profile.deliver();
+      await world.pass(20_000);
+    }
+    await first.session.handIn();
+    first.profile.deliver();
+    for (const tab of [first, second]) handedIn(tab, 2);
+    same([world.newest("Ada"), world.requests.slice(3)], ["draft 2", ["draft", "draft", "draft", "hand-in"]]);
+  },
+
+  async "a slow response to one tab doesn't undo what another has saved since"(world) {
+    for (const request of ["refresh", "saveDraft"] as const) {
+      world.students.clear();
+      const first = await ada(world), second = await first.newTab();
+      first.type("two");
+      if (request === "refresh") await first.session.saveDraft();
+      world.faults = ["slow"];
+      void first.session[request]();
+      await world.pass(0);
+      second.type("three");
+      await second.session.handIn();
+      first.profile.deliver();
+      await world.pass(5000);
+      handedIn(first, 2);
+      first.type("four");
+      await first.session.handIn();
+      same([world.newest("Ada"), first.session.conflict], ["four", undefined]);
+      for (const tab of [first, second]) tab.session.end();
+    }
+  },
+
+  async "a choice in one tab ends the conflict in the others"(world) {
+    const [first] = await twoDevices(world);
+    first.type("edited");
     await first.reload();
-    await world.pass(60_000);
-    same([first.session.conflict?.text, world.newest("Ada")], ["newer", "newer"]);
+    const second = await first.newTab();
+    same(second.status, Words.twoVersions);
+    await first.session.resolve("server");
+    first.profile.deliver();
+    same([second.text, second.session.conflict], ["newer", undefined]);
+  },
+
+  async "typing on keeps what was handed in"(world) {
+    const d = await ada(world);
+    d.type("one!");
+    same(earlier(d), ["one"]);
+  },
+
+  async "signing out hides the work from the next student, and unsent changes come back"(world) {
+    const d = await sharedComputer(world);
+    d.profile.items.set("ql-lab-score:x", "3/10");
+    await d.signOut("Ada", "hide");
+    await signIn(world, d, "Bob");
+    same([d.text, earlier(d), d.status, d.profile.items.get("ql-lab-score:x")], [starter, [], Words.notHandedIn, undefined]);
+    d.type("Bob's");
+    await d.signOut("Bob", "erase");
+    same([...d.profile.items.values()].filter((value) => value.includes("Bob")), []);
+    await signIn(world, d, "Ada", "her new key");
+    await world.pass(20_000);
+    same([d.text, earlier(d), world.newest("Ada"), d.profile.items.get("ql-lab-score:x")], ["unsent", ["one"], "unsent", "3/10"]);
+  },
+
+  async "hidden work that comes back keeps what a visitor wrote meanwhile"(world) {
+    const d = await sharedComputer(world);
+    await d.signOut("Ada", "hide");
+    d.type("a visitor's");
+    await signIn(world, d, "Ada");
+    same([d.text, earlier(d)], ["unsent", ["a visitor's", "one"]]);
+  },
+
+  async "a student stays signed in if there is no room to hide the work"(world) {
+    const d = await sharedComputer(world);
+    d.profile.quota = d.profile.size;
+    same([await d.signOut("Ada", "hide"), d.text, earlier(d), d.session.me?.name], [false, "unsent", ["one"], "Ada"]);
+  },
+
+  async "a lesson's attempts, written answers and progress are hidden and come back"() {
+    const profile = new Profile(), shelf = new Shelf("Ada", "lesson/x", profile.tab()), written = new Drafts("lesson/x", profile.tab()).open("exercise-1");
+    const seen = (): unknown[] => [written.current?.text, profile.items.get("ql-lesson-x"), profile.items.get("ql-progress")];
+    written.edit("Because");
+    profile.items.set("ql-lesson-x", '{"question-1":"A"}').set("ql-progress", '{"y":{"seen":"1"},"x":{"done":"2"}}');
+    const before = seen();
+    shelf.put({});
+    same(seen(), [undefined, undefined, '{"y":{"seen":"1"}}']);
+    shelf.take();
+    same(seen(), before);
+  },
+
+  async "after a lost key, the next student says whose the work is before any of it is sent"(world) {
+    for (const mine of [true, false]) {
+      world.students.clear();
+      const d = await sharedComputer(world);
+      Object.assign(world.students.get("Ada") ?? {}, { key: "replaced" });
+      await d.reload();
+      await signIn(world, d, "Bob");
+      await d.session.handIn();
+      await world.pass(60_000);
+      same([d.status, world.newest("Bob")], [Words.whoseWork, undefined]);
+      d.session.claim(mine);
+      await world.pass(60_000);
+      same([d.text, earlier(d), world.newest("Bob")], mine ? ["unsent", ["one"], "unsent"] : [starter, [], undefined]);
+      await d.signOut("Bob", "erase");
+      await signIn(world, d, "Ada", "replaced");
+      same(d.text, mine ? "one" : "unsent");
+      d.session.end();
+    }
+  },
+
+  async "signing out never erases the work of a student who lost their key"(world) {
+    const d = await sharedComputer(world);
+    d.classKey = "Bob's key";
+    await d.signOut("Bob", "erase");
+    same(d.text, starter);
+    await signIn(world, d, "Ada");
+    same(d.text, "unsent");
   },
 
   async "a version that can't be stored is downloaded"(world) {
     const [first] = await twoDevices(world);
     first.type("edited");
     await first.reload();
-    first.storage.full = true;
+    first.profile.quota = 0;
     await first.session.resolve("server");
     same(first.rescued, ["edited"]);
   },
@@ -288,8 +418,9 @@ const cases: Record<string, (world: World) => Promise<void>> = {
 
   async "a key that was stored without a class becomes the class's, and its draft is saved"(world) {
     const d = await ada(world), { key } = d.link;
-    d.storage.json = d.storage.json.replace(',"course":"C","joinable":true', "");
-    [d.classKey, d.text] = [undefined, "two"];
+    d.type("two");
+    d.profile.items.set("ql-student:A", d.profile.items.get("ql-student:A")?.replace(',"course":"C","joinable":true', "") ?? "");
+    d.classKey = undefined;
     await d.reload();
     await world.pass(20_000);
     same([d.classKey, d.status, world.newest("Ada")], [key, Words.changed, "two"]);

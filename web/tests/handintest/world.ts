@@ -1,11 +1,14 @@
 // A simulated clock, a server with one assignment, and students' devices.
 
+import { Drafts } from "../../src/base/drafts/drafts";
 import type { About, Own, Receipt, StudentKey } from "../../src/pages/assignments/api";
 import type { Work } from "../../src/pages/assignments/student/model";
-import type { Saved } from "../../src/pages/assignments/student/saved";
+import { leaveClass } from "../../src/pages/assignments/student/leave";
 import { Session, type Environment } from "../../src/pages/assignments/student/session";
 import { sha256 } from "../../src/pages/grading/sha256";
 import { status } from "../../src/pages/assignments/student/status";
+import { OpenCode } from "../../src/pages/lab/open-code";
+import { Profile } from "../internal/profile";
 
 export const starter = "starter", due = 3_600_000;
 
@@ -15,7 +18,10 @@ const settle = (): Promise<void> => new Promise((resolve) => setTimeout(resolve)
 type Version = Receipt & { readonly text: string };
 interface StudentRecord { name: string; key: string; onTime?: Version; late?: Version; draft?: Version | undefined; last?: Version; lostDraft?: string }
 
-/** lost: the request takes effect, but its answer is lost. hangs: it never gets an answer. Anything else names a refusal. */
+/**
+ * lost: the request takes effect, but its answer is lost. hangs: it never gets an answer. slow: its answer takes 5 s.
+ * Anything else names a refusal.
+ */
 type Fault = "lost" | "hangs" | (string & {});
 
 export class World {
@@ -77,6 +83,10 @@ export class World {
     const fault = this.faults.shift();
     this.requests.push(verb);
     if (!fault) return handle();
+    if (fault === "slow") {
+      const response = handle();
+      return new Promise((resolve) => this.timers.add({ at: this.now + 5000, run: () => resolve(response) }));
+    }
     if (fault === "lost record") throw { code: "lost", say: fault };
     if (fault === "lost") handle();
     if (fault === "hangs") await new Promise((resolve) => init?.signal?.addEventListener("abort", resolve));
@@ -112,19 +122,22 @@ export class World {
 
 let keys = 0;
 
+/** A lab's page in one tab. */
 export class Device {
-  text = starter;
-  borrowed = false;
   classKey: string | undefined;
-  /** Tabs of one browser share this. */
-  storage = { json: "{}", full: false };
   readonly rescued: string[] = [];
-  session: Session;
+  code!: OpenCode;
+  session!: Session;
   #listener = (): void => undefined;
+  #closed = new AbortController();
 
-  /** clockError: how far this device's clock is ahead, in ms. */
-  constructor(private readonly world: World, private readonly clockError = 0, private readonly workName = "lab/x") {
-    this.session = this.#start();
+  /** clockError: how far this device's clock is ahead, in ms. Tabs of one browser share a profile. */
+  constructor(private readonly world: World, private readonly clockError = 0, private readonly workName = "lab/x", readonly profile = new Profile()) {
+    this.#start();
+  }
+
+  get text(): string {
+    return this.code.text;
   }
 
   get status(): string {
@@ -138,36 +151,51 @@ export class Device {
   }
 
   type(text: string): void {
-    this.text = text;
+    this.code.edit(text);
     this.#listener();
   }
 
   reload(): Promise<void> {
     this.session.end();
-    this.session = this.#start();
+    this.#closed.abort();
+    this.#start();
     return this.session.refresh();
   }
 
-  #start(): Session {
+  async newTab(): Promise<Device> {
+    const tab = Object.assign(new Device(this.world, this.clockError, this.workName, this.profile), { classKey: this.classKey });
+    await tab.session.refresh();
+    return tab;
+  }
+
+  /** Signs out on the class page, and comes back to the lab. Returns whether that worked. */
+  async signOut(student: string, choice: "hide" | "erase"): Promise<boolean> {
+    const left = leaveClass({ course: "C", key: this.classKey ?? "", student, works: [] }, choice, this.profile.tab());
+    if (left) this.classKey = undefined;
+    await this.reload();
+    return left;
+  }
+
+  #start(): void {
     const { world } = this;
+    this.#closed = new AbortController();
+    const browser = { ...this.profile.tab(this.#closed.signal), now: () => world.now + this.clockError };
+    const code = (this.code = new OpenCode(new Drafts(this.workName, browser), starter));
+    code.followed = () => this.#listener();
     const work: Work = {
       name: this.workName,
-      text: () => this.text,
-      untouched: () => this.text === starter,
-      borrowed: () => this.borrowed,
-      load: (text) => this.type(text),
+      text: () => code.text,
+      untouched: () => code.untouched,
+      borrowed: () => code.separate,
+      load: (text) => {
+        code.replace(text);
+        this.#listener();
+      },
       onChange: (listener) => void (this.#listener = listener),
     };
-    return new Session("A", work, {
+    this.session = new Session("A", work, {
       api: world.api,
-      store: {
-        read: () => JSON.parse(this.storage.json) as Saved,
-        write: (saved) => {
-          if (!this.storage.full) this.storage.json = JSON.stringify(saved);
-          return !this.storage.full;
-        },
-      },
-      now: () => world.now + this.clockError,
+      browser,
       after(ms, run) {
         const timer = { at: world.now + ms, run };
         world.timers.add(timer);
@@ -177,6 +205,8 @@ export class Device {
       classKey: () => this.classKey,
       keepClassKey: (_, key) => void (this.classKey = key),
       rescue: (text) => void this.rescued.push(text),
+      restart: () => void this.reload(),
     });
+    browser.watch(() => this.session.catchUp());
   }
 }

@@ -84,19 +84,25 @@ export enum Words {
   noDraft = "Your changes will be saved on the server as a draft. A draft doesn’t count as handed in.",
   linkFailed = "Your private link didn’t open",
 
-  conflictNote = "The version that you don’t choose stays under Details in this browser, and you can restore it.",
+  conflictNote = "The version that you don’t choose stays in this browser, under Details → Earlier versions.",
   thisDevice = "On this device",
   useServer = "Use the other version",
   keepHere = "Keep this device’s version",
 
+  whoseWork = "Is this work yours?",
+  hiddenNote = "If it isn’t yours, it is hidden until that student signs in here again.",
+  notMine = "No, hide it",
+  mine = "Yes, I wrote it",
+  cantHide = "The work can’t be hidden, because this browser’s storage is full. Delete some drafts under Earlier versions, or download the work and remove it.",
+
   submissions = "Your submissions",
-  earlier = "Replaced versions",
   download = "Download",
   restore = "Restore",
-  restoreNote = "Restore puts a version on the page, and moves your current work to the replaced versions.",
+  restoreNote = "Restore puts a version on the page, and keeps your current work under Earlier versions.",
   versionGone = "A newer attempt has replaced this version.",
 
   signOutClear = "Sign out and remove the work",
+  signOutHide = "Sign out and hide the work",
   signOutKeep = "Sign out, but keep the work",
   downloadWork = "Download the work",
 }
@@ -124,5 +130,5 @@ export const tooLarge = (bytes: number, max: number): string => `Your work is ${
 export const draftFailed = (why: string): string => `Your latest changes are NOT on the server yet. ${why}`;
 export const attempt = (n: number, late: boolean): string => `${n}, ${late ? Words.late : Words.onTime}`;
 export const submission = (n: number, late: boolean, time: string, code: string): string => `Attempt ${attempt(n, late)}, ${time}. Receipt code ${code}`;
-export const replaced = (time: string): string => `Replaced ${time}`;
+export const formerStudent = (former: string, name: string): string => `This browser has work from when ${former} was signed in. You are now ${name}.`;
 export const otherVersion = (time: string, handed: boolean): string => `Other version, ${handed ? "handed in" : "saved"} ${time}`;

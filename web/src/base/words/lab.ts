@@ -6,20 +6,26 @@ import { plural } from "./put";
 export const Words = {
   editor: "Python code",
   editorMissing: "The editor didn’t load. Check your connection and reload the page.",
-  notSaved: "Not saved: this browser’s storage is full or blocked. Download your code to keep it.",
   restored: "Restored the starter code.",
   undo: "Undo",
-  fromLink: "This code came from a link. Your own draft is unchanged.",
+  fromLink: "This code came from a link.",
+  fromExample: "This is an example.",
+  draftsKept: "Your drafts are unchanged.",
+  editsKept: "Your earlier edits are a separate draft.",
+  openEdits: "Open my edits",
+  noSuchDraft: "This browser doesn’t have the draft in this address. To send code to another browser, use Share.",
+  separateDraft: "This is a separate draft. Your own is unchanged.",
   fromAssignment: "Loaded your saved work.",
-  fromRoom: "This is the room’s code. Your own draft is unchanged.",
+  fromRoom: "This is the room’s code. Your draft and your edits are kept under Earlier versions.",
   saveAsDraft: "Save as my draft",
-  savedAsDraft: "Saved as your draft.",
+  savedAsDraft: "Saved as your draft. The previous one is under Earlier versions.",
   overruled: "Your version replaces theirs.",
 
   run: "Run",
   counterexample: "Counterexample",
   normalRun: "Back to the normal run",
   lastGoodRun: "Showing the last run that worked.",
+  noProgram: "There is no program yet. Write a class for each kind of node, or choose an example.",
   passes: "This run passes.",
   starterFails: "The starter code doesn’t pass this run yet.",
   scrollDown: "Scroll down",
@@ -50,7 +56,6 @@ export const Words = {
   copyYourself: "The link is selected. Copy it with the keyboard.",
   close: "Close",
   exportRun: "Export…",
-  noRunYet: "There is no run to share yet.",
 } as const;
 
 const count = (n: number, one: string, other: string): string => `${number(n)} ${plural(n, one, other)}`;

@@ -63,7 +63,8 @@ export enum Words {
   linkNote = "Your private link opens this page. Save it, and don’t share it.",
   signOut = "Sign out",
   signOutNote = "Your submissions, saved drafts and grades stay on the server. To come back, open your private link, or join again and ask your teacher to reconnect you.",
-  workNote = "On a shared computer, remove your homework from this browser too, or the next person will see it. Changes made while offline are then lost.",
+  workNote = "Hidden homework comes back when you sign in here again, and no page shows it to the next person. If you remove it instead, you lose its earlier versions and any changes that the server doesn’t have.",
+  workNoteNotAdmitted = "Your homework is only in this browser. If you keep it, the next person will see it. If you remove it, it is lost.",
 }
 
 export const due = (kind: string, time: string, past: boolean): string => `${kind} · ${past ? "was due" : "due"} ${time}`;

@@ -9,7 +9,7 @@ import { Words } from "../../base/words/lab";
 import { part } from "./page";
 import type { Preview } from "./preview";
 import type { Source } from "./source";
-import { saveScore } from "./storage";
+import { saveScore } from "./scores";
 
 const randomSecret = (): string => [...crypto.getRandomValues(new Uint32Array(4))].map((n) => n.toString(36)).join("");
 
@@ -104,6 +104,7 @@ export class Checks {
   async run(): Promise<void> {
     this.#running?.abort();
     const running = (this.#running = new AbortController()), code = (this.#code = this.source.code);
+    this.source.checkpoint();
     this.#chosen = this.#stepped = this.#complete = false;
     for (const row of this.#rows) row.clear();
     this.#select(undefined);

@@ -4,6 +4,7 @@ import type { ExecutedLine, LabCheck } from "../../base/bridge/schema";
 import type { QuorumLab } from "../../assembly/element/quorum-lab";
 import { fill, h, setText } from "../../base/dom/dom";
 import { SharedText } from "../../assembly/room/shared-text";
+import { clusterLine, cutProgram } from "../../model/engine/program";
 import * as Say from "../../base/words/lab";
 import { Words } from "../../base/words/lab";
 import { eachError, type Problem } from "./notes";
@@ -49,6 +50,8 @@ export class Preview {
   readonly #section = part("run");
   readonly #verdict = part("verdict");
   #counterexample: Counterexample | undefined;
+  /** The latest text that the figure took. */
+  #ran: string | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   /** Without a lab, the code includes its scenario. */
@@ -97,7 +100,7 @@ export class Preview {
     this.source.receive(this.#codeOf(text), displaces);
     // This also cancels the rerun that the change of the code has scheduled.
     void this.#await(text, this.#runner.adopt(text), true);
-    return this.#text;
+    return this.text;
   }
 
   /** Shows a failed check's run, at the step to look at. */
@@ -130,7 +133,7 @@ export class Preview {
   }
 
   run(moment?: Moment): Promise<void> {
-    const text = this.#text;
+    const text = this.text;
     return this.#await(text, this.#runner.run(text, moment), moment !== undefined);
   }
 
@@ -140,6 +143,7 @@ export class Preview {
     const slow = (this.#timer = setTimeout(() => this.#say("dim", Words.running), slowRunMs));
     const outcome = await running;
     clearTimeout(slow);
+    if (outcome && outcome.kind !== "refused") this.#ran = text;
     if (this.#timer !== slow) return; // a later edit or run has taken over
     if (!outcome) return this.#say("", ""); // the figure says why
     const report = (): void => this.#report(outcome, text);
@@ -147,7 +151,13 @@ export class Preview {
     else report();
   }
 
-  get #text(): string {
+  /** Whether the figure's run is of the code as it is now. */
+  get upToDate(): boolean {
+    return this.#ran === this.text;
+  }
+
+  /** What the figure should run. */
+  get text(): string {
     return this.#textOf(this.#counterexample?.result.replay ?? this.lab?.scenario);
   }
 
@@ -168,9 +178,11 @@ export class Preview {
   }
 
   #report(outcome: Outcome, text: string): void {
-    const problem = outcome.kind !== "passed" && this.#owns(outcome.problem.line) ? outcome.problem : undefined;
+    // Without a class, the engine takes the text for a scenario, and would ask for a built-in protocol.
+    const noProgram = outcome.kind === "refused" && !cutProgram(text)[0] && !clusterLine.test(text);
+    const problem = outcome.kind !== "passed" && !noProgram && this.#owns(outcome.problem.line) ? outcome.problem : undefined;
     this.source.annotate({ problem, ...(outcome.kind === "refused" && { executed: [], suspect: 0 }) });
-    const [tone, verdict] = this.#describe(outcome, problem, text);
+    const [tone, verdict] = noProgram ? ["dim", Words.noProgram] : this.#describe(outcome, problem, text);
     this.#section.dataset["outcome"] = outcome.kind;
     this.#say(tone, verdict, problem?.line);
   }
@@ -202,7 +214,7 @@ export class Preview {
 
   #markLines(lines: readonly ExecutedLine[], event: number, text: string, byReader: boolean): void {
     // The line numbers of other code mean nothing in the editor.
-    if (text !== this.#text) return;
+    if (text !== this.text) return;
     const shown = this.#counterexample, executed = lines.filter((l) => this.#owns(l.line));
     const suspect = shown?.code === this.source.code && shown.result.event === event ? shown.result.line : 0;
     this.source.annotate({ executed, suspect });

@@ -1,8 +1,16 @@
-// The Share dialog. Its link opens the figure's run, with the code, in the editor without a task.
+// The Share dialog. Its link opens the editor's code, at the figure's moment, in the editor without a task.
 
 import type { QuorumLab } from "../../assembly/element/quorum-lab";
 import { h, setText } from "../../base/dom/dom";
 import { Words } from "../../base/words/lab";
+import { buildDigits, encode } from "../../features/share/link";
+import type { Preview } from "./preview";
+
+/** The figure's run, unless that is of earlier code. The editor doesn't compare a link's hash. */
+async function fragmentOf(element: QuorumLab, { text, upToDate }: Preview): Promise<string> {
+  const run = upToDate && (await element.runFragment());
+  return run || encode({ build: __BUILD__.slice(0, buildDigits), scenario: "", branch: "main", event: 0, time: 0, hash: "0".repeat(16), text });
+}
 
 async function copy(field: HTMLInputElement, status: Element): Promise<void> {
   try {
@@ -15,12 +23,10 @@ async function copy(field: HTMLInputElement, status: Element): Promise<void> {
   }
 }
 
-export async function share(element: QuorumLab): Promise<void> {
+export async function share(element: QuorumLab, preview: Preview): Promise<void> {
   const status = h("p", { role: "status" }), field = h("input", { class: "ql-in", readonly: true, "aria-label": Words.link, focus: () => field.select() });
   try {
-    const fragment = await element.runFragment?.();
-    if (fragment) field.value = new URL(`/labs/new${fragment}`, location.href).href;
-    else setText(status, Words.noRunYet);
+    field.value = new URL(`/labs/new${await fragmentOf(element, preview)}`, location.href).href;
   } catch (e) {
     setText(status, (e as Error).message);
   }

@@ -1,27 +1,35 @@
-// The reader's code: its draft, the editor that shows it, and the buttons that reset, download and open it.
+// The reader's code on the page: the editor, the message below it, and the buttons that reset, download and open it.
 
 import { fill, h } from "../../base/dom/dom";
 import { Lazy } from "../../base/dom/lazy";
+import type { Draft } from "../../base/drafts/draft";
+import { Drafts } from "../../base/drafts/drafts";
+import { versionsButton } from "../../base/drafts/versions-button";
+import { Words as DraftWords } from "../../base/words/drafts";
 import * as Say from "../../base/words/lab";
 import { Words } from "../../base/words/lab";
+import { nameDraft } from "./address";
 import type { Editor } from "./editor";
 import { download, readCode } from "./files";
 import type { Notes } from "./notes";
+import { OpenCode } from "./open-code";
 import { part } from "./page";
-import { readDraft, saveDraft } from "./storage";
 
 export interface SourceOptions {
-  /** The name under which the draft is stored. */
-  readonly draft: string;
+  /** The subject of the drafts. */
+  readonly subject: string;
   readonly fileName: string;
-  /** The code to start with, if not the page's. */
+  /** The code of the main draft while it is empty, if not the page's. */
   readonly starter?: string | undefined;
+  /** The examples' texts, by their origin. Only the editor without a task has them. A lab has one solution, so a file replaces its code. */
+  readonly examples?: ReadonlyMap<string, string>;
   /** Brings the editor's pane into view. */
   show(): void;
 }
 
+const button = (label: string, click: () => void): HTMLElement => h("button", { type: "button", class: "ql-b", click }, label);
+
 export class Source {
-  code: string;
   /** Called after each change of the code. */
   readonly listeners = new Set<() => void>();
   /** Called when the reader presses Ctrl+Enter in the editor. */
@@ -32,35 +40,46 @@ export class Source {
   readonly #plain = this.#host.querySelector("code") ?? this.#host;
   readonly #message = part("message");
   readonly #keys = this.#message.textContent ?? "";
-  readonly #keep = h("button", { type: "button", class: "ql-b", click: () => this.#save(Words.savedAsDraft) }, Words.saveAsDraft);
-  readonly #starter: string;
+  readonly #keep = button(Words.saveAsDraft, () => this.#change(() => this.#open.saveAsMain(), Words.savedAsDraft));
+  readonly #open: OpenCode;
   readonly #editor = new Lazy(() => this.#createEditor());
   #notes: Notes = { executed: [], suspect: 0, problem: undefined };
   /** The lines to scroll to once the editor has loaded. */
   #revealed: readonly number[] = [];
-  /** The code that Undo restores: what the reader had before resetting it or opening one file after another. */
-  #replaced: string | undefined;
-  #saved = true;
-  /** Whether the code has come from a room. From then on it is not saved unasked, because that would overwrite the reader's draft. */
-  #borrowed = false;
+  /** Whether the editor is being given a text, which is then no edit of the reader's. */
+  #showing = false;
 
   constructor(private readonly options: SourceOptions) {
-    this.#starter = options.starter ?? this.#plain.textContent ?? "";
-    this.#plain.textContent = this.code = readDraft(options.draft) ?? this.#starter;
+    this.#open = new OpenCode(new Drafts(options.subject), options.starter ?? this.#plain.textContent ?? "", options.examples);
+    this.#open.followed = () => {
+      this.#show(true);
+      this.#report(DraftWords.fromOtherTab);
+    };
+    this.#plain.textContent = this.code;
     this.#host.dataset["keys"] = this.#keys;
-    const picker = h("input", { type: "file", accept: ".py,.star,.txt", hidden: true, change: () => void this.#open(picker) });
-    part("open").after(picker);
+    const picker = h("input", { type: "file", accept: ".py,.star,.txt", hidden: true, change: () => void this.#openFile(picker) });
+    const versions = versionsButton({
+      draft: () => this.#open.draft,
+      restore: (code) => this.#change(() => this.#open.replace(code), DraftWords.restored),
+      open: (draft) => this.#openDraft(draft),
+    }, "ql-b quiet");
+    part("open").after(picker, versions);
     part("open").addEventListener("click", () => picker.click());
-    part("reset").addEventListener("click", () => this.replace(this.#starter, Words.restored));
+    part("reset").addEventListener("click", () => this.#change(() => this.#open.reset(), Words.restored, this.#undoButton()));
     part("download").addEventListener("click", () => download(options.fileName, this.code));
   }
 
-  get untouched(): boolean {
-    return this.code === this.#starter;
+  get code(): string {
+    return this.#open.text;
   }
 
+  get untouched(): boolean {
+    return this.#open.untouched;
+  }
+
+  /** Whether the code is not the reader's main draft. */
   get borrowed(): boolean {
-    return this.#borrowed;
+    return this.#open.separate;
   }
 
   get focused(): boolean {
@@ -79,7 +98,7 @@ export class Source {
 
   async #createEditor(): Promise<Editor> {
     const { Editor } = await import("./editor");
-    const editor = new Editor(this.#host, this.code, (code) => this.#changed(code), () => this.submitted());
+    const editor = new Editor(this.#host, this.code, (code) => this.#edited(code), () => this.submitted());
     editor.annotate(this.#notes);
     editor.reveal(this.#revealed);
     return editor;
@@ -87,51 +106,98 @@ export class Source {
 
   /** Replaces the code, and offers to undo that. */
   replace(code: string, message: string): void {
-    const before = this.#replaced ?? this.code;
-    this.#set(code);
-    this.#replaced = before;
-    const undo = (): void => {
-      this.#set(before);
-      this.#editor.now?.focus();
-    };
-    this.say(this.#saved ? message : Words.notSaved, !this.#saved, h("button", { type: "button", class: "ql-b", click: undo }, Words.undo));
+    this.#change(() => this.#open.replace(code), message, this.#undoButton());
+  }
+
+  /** Opens the draft that the page's address names. Returns false if this browser doesn't have it. */
+  openNamed(id: string): boolean {
+    const found = this.#open.openNamed(id);
+    this.#show();
+    if (found) this.#report();
+    else this.say(Words.noSuchDraft, true);
+    return found;
+  }
+
+  /** Shows an example or a link's code as a separate draft, and offers the reader's earlier edits of it. */
+  openSeparate(code: string, origin: string, message: string): void {
+    const edits = this.#open.openSeparate(code, origin);
+    this.#show();
+    if (edits) this.#report(`${message} ${Words.editsKept}`, button(Words.openEdits, () => this.#openDraft(edits)));
+    else this.#report(`${message} ${Words.draftsKept}`);
   }
 
   /** Shows a room's code. displaces: it takes the place of changes that the room doesn't have. */
   receive(code: string, displaces: boolean): void {
     if (code === this.code) return;
-    if (!this.#borrowed) this.options.show();
-    this.#borrowed = this.#saved = true;
-    if (displaces || this.#replaced !== undefined) this.replace(code, Words.fromRoom);
-    else this.#set(code, true);
+    if (!this.#open.inRoom) this.options.show();
+    const mine = this.code;
+    this.#open.receive(code);
+    this.#show(!displaces);
+    if (displaces) this.#report(Words.fromRoom, button(Words.undo, () => this.#change(() => this.#open.replace(mine))));
+    else this.#report();
   }
 
-  #set(code: string, keepsCursor = false): void {
+  /** Keeps the present code as an earlier version, whatever is typed next. */
+  checkpoint(): void {
+    this.#open.draft.checkpoint();
+  }
+
+  #openDraft(draft: Draft): void {
+    this.#change(() => this.#open.open(draft));
+  }
+
+  /** Returns a button that goes back to the code as it is now. */
+  #undoButton(): HTMLElement {
+    const back = this.#open.mark();
+    return button(Words.undo, () => {
+      this.#change(back);
+      this.#editor.now?.focus();
+    });
+  }
+
+  #change(change: () => void, message?: string, action?: HTMLElement): void {
+    change();
+    nameDraft(this.#open.draft);
+    this.#show();
+    this.#report(message, action);
+  }
+
+  #show(keepsCursor = false): void {
+    const editor = this.#editor.now;
     this.annotate({ executed: [], suspect: 0, problem: undefined });
-    if (this.#editor.now) return keepsCursor ? this.#editor.now.update(code) : this.#editor.now.replace(code);
-    this.#plain.textContent = code;
-    this.#changed(code);
-  }
-
-  #changed(code: string): void {
-    this.code = code;
-    this.#replaced = undefined;
-    if (!this.#borrowed) this.#save(this.#keys);
-    else if (this.#message.lastChild !== this.#keep) this.say(Words.fromRoom, false, this.#keep);
+    this.#showing = true;
+    if (!editor) this.#plain.textContent = this.code;
+    else if (keepsCursor) editor.update(this.code);
+    else editor.replace(this.code);
+    this.#showing = false;
     for (const listener of this.listeners) listener();
   }
 
-  #save(message: string): void {
-    // Without a draft, the reader gets later versions of the starter code.
-    this.#saved = saveDraft(this.options.draft, this.untouched ? undefined : this.code);
-    this.say(this.#saved ? message : Words.notSaved, !this.#saved);
+  #edited(code: string): void {
+    if (this.#showing) return;
+    this.#open.edit(code);
+    nameDraft(this.#open.draft);
+    this.#report();
+    for (const listener of this.listeners) listener();
   }
 
-  async #open(picker: HTMLInputElement): Promise<void> {
+  /** Shows a message, or else says whose code this is. That the browser can't store it comes before both. */
+  #report(message?: string, action?: HTMLElement): void {
+    const { draft, inRoom, separate } = this.#open;
+    if (!draft.saved) this.say(DraftWords.notSaved, true, action);
+    else if (message) this.say(message, false, action);
+    else if (inRoom) this.say(Words.fromRoom, false, this.#keep);
+    else if (separate && !this.options.examples) this.say(Words.separateDraft, false, this.#keep);
+    else this.say(this.#keys);
+  }
+
+  async #openFile(picker: HTMLInputElement): Promise<void> {
     const file = picker.files?.[0];
     if (!file) return;
     try {
-      this.replace(await readCode(file), Say.opened(file.name));
+      const code = await readCode(file), opened = Say.opened(file.name);
+      if (this.options.examples) this.#change(() => this.#open.openSeparate(code), `${opened} ${Words.draftsKept}`, this.#undoButton());
+      else this.replace(code, opened);
     } catch (e) {
       this.say((e as Error).message, true);
     }
@@ -140,7 +206,8 @@ export class Source {
 
   /** Shows a message below the editor, until the next edit. */
   say(text: string, alarm = false, action?: HTMLElement): void {
-    if (!action && text === this.#message.textContent) return;
+    // The message is announced whenever its content is replaced.
+    if (text === this.#message.firstChild?.textContent && (action ?? null) === this.#message.firstElementChild) return;
     fill(this.#message, text, action);
     this.#message.classList.toggle("fault", alarm);
   }

@@ -24,6 +24,6 @@ export async function openLink(link: ClassKey): Promise<Membership> {
   if (!signedIn || signedIn.state === "refused") return linked;
   const sameStudent = owner.student !== undefined && owner.student === signedIn.student;
   if (sameStudent) return current;
-  const agreed = await askToSignOut(current, signedIn.name, Say.otherStudent(owner.name, signedIn.name));
+  const agreed = await askToSignOut(current, signedIn, Say.otherStudent(owner.name, signedIn.name));
   return agreed ? linked : current;
 }

@@ -35,8 +35,8 @@ export function gone(member: Membership | undefined): HTMLElement {
   return content(notice(Words.gone, Words.goneNote, h("a", { class: "ql-b main", href: "/room", click }, Words.otherCode)));
 }
 
-function identity(member: Membership, { name, digits }: Status): HTMLElement {
-  const click = (): void => void askToSignOut(member, name).then((left) => left && location.replace("/room"));
+function identity(member: Membership, { name, digits, student }: Status): HTMLElement {
+  const click = (): void => void askToSignOut(member, { name, student }).then((left) => left && location.replace("/room"));
   return h("p", { class: "row faint" },
     h("span", {}, Say.signedIn(name, digits)), h("button", { type: "button", class: "ql-b quiet", click }, Words.signOut));
 }

@@ -33,13 +33,13 @@ export class Bar {
     setText(this.#warning, warning(session));
     setText(this.#due, about && !closed ? Say.due(Say.when(about.due, session.now), session.pastDue) : "");
     setText(this.#name, (!closed && me?.name) || "");
-    setText(this.#handIn, session.conflict ? Words.choose : Words.handIn);
+    setText(this.#handIn, session.conflict || session.formerName ? Words.choose : Words.handIn);
     const course = about?.course;
     setAttr(this.#home, "href", course && classHome(course));
     this.#home.hidden = !session.classKey;
     this.#link.hidden = closed !== undefined || !needsName(session);
     this.#handIn.hidden = closed !== undefined;
-    this.#details.hidden = closed === "elsewhere" || (closed === "gone" && !me && session.earlier.length === 0);
+    this.#details.hidden = closed === "elsewhere" || (closed === "gone" && !me && session.draft.earlier.length === 0);
     this.#elsewhere.hidden = closed !== "elsewhere";
   }
 }

@@ -12,6 +12,8 @@ export interface Work {
   borrowed?(): boolean;
   /** What counts and what is still missing, for the student to see before handing in. Its links lead to places on the page. */
   review?(): HTMLElement;
+  /** How a submission reads under Earlier versions, if it isn't shown as it is. */
+  show?(text: string): string;
   /** Replaces the work, in the page and in the browser's storage. It may reload the page. */
   load(text: string): void | Promise<void>;
   /** Calls listener whenever the text may have changed. */

@@ -4,6 +4,7 @@ import css from "../../../../styles/hand-in.css";
 import { membership, privatePath, remember } from "../../../clients/class-client/keys";
 import { newKey } from "../../../clients/class-client/new-key";
 import { LazyStyles } from "../../../base/dom/lazy-styles";
+import { thisBrowser } from "../../../base/drafts/browser";
 import type { Refusal } from "../../../clients/room-client/model";
 import { Words } from "../../../base/words/hand-in";
 import { about, handIn, join, own, saveDraft } from "../api";
@@ -19,10 +20,9 @@ import { explain } from "./status";
 const styles = new LazyStyles(css);
 const linkRetryMs = 5000;
 
-const environment = (id: string, work: Work): Environment => ({
+const environment = (work: Work): Environment => ({
   api: { about, join, own, saveDraft, handIn },
-  store: browserStore(id),
-  now: () => Date.now(),
+  browser: thisBrowser,
   after(ms, run) {
     const timer = setTimeout(run, ms);
     return () => clearTimeout(timer);
@@ -32,6 +32,7 @@ const environment = (id: string, work: Work): Environment => ({
   // The class page fills in the class's own name and its code.
   keepClassKey: ({ course = "", title }, key) => void remember({ name: title, code: "", ...membership("student", course), role: "student", id: course, key }),
   rescue: (text) => downloadWork(work.name, text),
+  restart,
 });
 
 /** STUDENT.KEY from the private link that led here. arrival.ts puts it in the history entry, where it survives a reload. */
@@ -65,15 +66,17 @@ async function followLink(session: Session, dialog: Dialog, reported = false): P
   }
 }
 
-function listen(session: Session, store: Environment["store"]): void {
+function listen(session: Session): void {
   document.addEventListener("visibilitychange", () => void (document.hidden ? session.saveDraft() : session.refresh()));
   addEventListener("pagehide", () => void session.saveDraft());
   addEventListener("online", () => session.retryNow());
   addEventListener("beforeunload", (e) => session.delivering && e.preventDefault());
   // Another tab, or a later page in this one, may have signed in or out.
   const followStudent = (): void => {
-    const stored = store.read().me;
-    if (!session.remembered || stored?.key === session.key?.key) return;
+    const stored = browserStore(session.id).read();
+    // It may also have said whose the work is, which can hide that.
+    const answered = session.formerName !== undefined && !stored.former;
+    if (!session.remembered || (stored.me?.key === session.key?.key && !answered)) return session.catchUp();
     session.end();
     restart();
   };
@@ -82,14 +85,15 @@ function listen(session: Session, store: Environment["store"]): void {
 }
 
 export async function mount(id: string, work: Work): Promise<void> {
-  const env = environment(id, work), session = new Session(id, work, env);
+  const session = new Session(id, work, environment(work));
   const dialog = new Dialog(session), bar = new Bar(session, dialog);
   let asked: string | undefined, failed = false, remembered = false;
   session.changed = () => {
     const { conflict, attempt, closed } = session, refused = attempt?.is === "refused";
     // Ask once about each version from another device, and never let a hand-in fail unnoticed.
-    const view = refused && !failed ? "handIn" : conflict && conflict.receipt.sha256 !== asked ? "conflict" : undefined;
-    [asked, failed] = [conflict?.receipt.sha256, refused];
+    const question = session.formerName ?? conflict?.receipt.sha256;
+    const view = refused && !failed ? "handIn" : question !== undefined && question !== asked ? "conflict" : undefined;
+    [asked, failed] = [question, refused];
     if (view) dialog.interrupt(view);
     if (closed && rememberedAssignment() === id) rememberAssignment(undefined);
     if (!closed && session.about && !remembered) rememberAssignment(id);
@@ -103,7 +107,7 @@ export async function mount(id: string, work: Work): Promise<void> {
   session.changed();
   // The deadline passes without an event.
   setInterval(() => session.changed(), 1000);
-  listen(session, env.store);
+  listen(session);
   await followLink(session, dialog);
   if (session.about) sweep(session.about.now);
 }

@@ -1,12 +1,7 @@
 // What this browser stores about an assignment for its student. The work itself is stored by the page.
 
+import { attempt, keysWith, succeeds, thisBrowser, type Browser } from "../../../base/drafts/browser";
 import type { About, Student } from "../api";
-
-/** A version of the work that another one replaced. */
-export interface EarlierVersion {
-  readonly at: number;
-  readonly text: string;
-}
 
 export interface Saved {
   readonly about?: About;
@@ -24,8 +19,8 @@ export interface Saved {
   readonly base?: string;
   /** The hashes of the texts sent since then. The server may have any of them. */
   readonly sent?: readonly string[];
-  /** Newest first. */
-  readonly earlier?: readonly EarlierVersion[];
+  /** The previous student, whose work this browser may still have. They lost their key without signing out. */
+  readonly former?: Pick<NonNullable<Saved["me"]>, "student" | "name" | "key"> | undefined;
 }
 
 export interface Store {
@@ -40,37 +35,18 @@ const grace = 2 * 365 * 86_400_000;
 
 export const storageKey = (id: string): string => prefix + id;
 
-function read(key: string): Saved {
-  try {
-    return Object(JSON.parse(localStorage.getItem(key) ?? "")) as Saved;
-  } catch {
-    return {};
-  }
-}
+const read = (key: string, browser = thisBrowser): Saved => attempt(browser, (storage) => Object(JSON.parse(storage.getItem(key) ?? "")) as Saved) ?? {};
 
-export const browserStore = (id: string): Store => ({
-  read: () => read(storageKey(id)),
-  write(saved) {
-    try {
-      localStorage.setItem(storageKey(id), JSON.stringify(saved));
-      return true;
-    } catch {
-      return false;
-    }
-  },
+export const browserStore = (id: string, browser = thisBrowser): Store => ({
+  read: () => read(storageKey(id), browser),
+  write: (saved) => succeeds(browser, (storage) => storage.setItem(storageKey(id), JSON.stringify(saved))),
 });
 
-/** The homework of a class that has been opened in this browser. */
-export function homeworkOf(course: string): About[] {
-  try {
-    const opened = Object.keys(localStorage).filter((key) => key.startsWith(prefix)).flatMap((key) => read(key).about ?? []);
-    return opened.filter((about) => about.course === course);
-  } catch {
-    return [];
-  }
+/** The records of a class's homework that has been opened in this browser. */
+export function recordsOf(course: string, browser: Browser): (Saved & { readonly about: About })[] {
+  const records = attempt(browser, (storage) => keysWith(storage, prefix).map((key) => read(key, browser))) ?? [];
+  return records.flatMap(({ about, ...rest }) => (about?.course === course ? { ...rest, about } : []));
 }
-
-export const forgetAssignment = (id: string): void => localStorage.removeItem(storageKey(id));
 
 /** Removes the records of assignments that expired long ago, by both the server's clock and this device's. */
 export function sweep(serverNow: number): void {

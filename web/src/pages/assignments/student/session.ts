@@ -8,10 +8,15 @@
 // - After a timeout or a rate limit, the page says that the work is not handed in yet. It retries the same text until it is closed.
 //   Any other refusal leaves the work unchanged.
 // - The browser stores a student's key before it joins, so that request can be repeated too.
-// - If a write is stale and there are unsaved changes, the student chooses a version, and the last five replaced ones are kept.
+// - If a write is stale and there are unsaved changes, the student chooses a version, and the other goes to the draft store.
+// - The tabs of a browser share the work and the record, so they count as one device.
+// - Nothing is sent while the work may be the previous student's.
 // - A room's shared text is never saved as a student's draft.
 
 import { textMax } from "../../../base/bridge/coursework-limits";
+import type { Browser } from "../../../base/drafts/browser";
+import type { Draft } from "../../../base/drafts/draft";
+import { Drafts } from "../../../base/drafts/drafts";
 import type { Refusal } from "../../../clients/room-client/model";
 import * as Say from "../../../base/words/hand-in";
 import { Words } from "../../../base/words/hand-in";
@@ -19,13 +24,12 @@ import type { About, Own, Receipt, Student, StudentKey } from "../api";
 import type * as Api from "../api";
 import { sha256 } from "../../grading/sha256";
 import type { Work } from "./model";
-import type { EarlierVersion, Saved, Store } from "./saved";
+import { browserStore, type Saved, type Store } from "./saved";
+import { Shelf } from "./shelf";
 
 export interface Environment {
   readonly api: Pick<typeof Api, "about" | "join" | "own" | "saveDraft" | "handIn">;
-  readonly store: Store;
-  /** This device's clock, in ms. */
-  now(): number;
+  readonly browser: Browser;
   /** Starts a timer, and returns a function that cancels it. */
   after(ms: number, run: () => void): () => void;
   /** 26 to 64 random letters and digits. */
@@ -36,6 +40,8 @@ export interface Environment {
   keepClassKey(about: About, key: string): void;
   /** Gives the student a text that there is no room to store. */
   rescue(text: string): void;
+  /** Reloads the page, because the stored work has become another student's. */
+  restart(): void;
 }
 
 /** The latest press of Hand in. waiting: it has failed so far, and will be repeated. */
@@ -53,7 +59,7 @@ export interface Conflict {
 const timeoutMs = 15_000, draftDelayMs = 20_000, maxBackoffMs = 15_000;
 /** How long a hand-in waits for a draft that is being saved. */
 const draftPatienceMs = 1000;
-const maxEarlier = 5, maxSent = 50;
+const maxSent = 50;
 /** Browsers refuse a keepalive request of more than 64 KiB. */
 const maxKeepaliveBytes = 60_000;
 
@@ -76,8 +82,14 @@ export class Session {
   /** Whether the browser has stored the student's key. */
   remembered = true;
 
-  /** This tab's copy. Another tab has other work on its page, so it counts as another device. */
+  readonly #store: Store;
+  readonly #drafts: Drafts;
+  /** This tab's copy of the record. */
   #saved: Saved;
+  /** Whether the browser has stored that copy. Otherwise it is the only good one. */
+  #stored = true;
+  /** Whether another tab agreed with the server during the latest request. Its response may then be out of date. */
+  #overtaken = false;
   #queue: Promise<unknown> = Promise.resolve();
   #hashed = { text: "", hash: sha256("") };
   #cancelSync: (() => void) | undefined;
@@ -91,15 +103,11 @@ export class Session {
   #abortDraft: AbortController | undefined;
 
   constructor(readonly id: string, readonly work: Work, private readonly env: Environment) {
-    this.#saved = env.store.read();
+    this.#drafts = new Drafts(work.name, env.browser);
+    this.#store = browserStore(id, env.browser);
+    this.#saved = this.#store.read();
     if (this.about && this.about.work !== work.name) this.closed = "elsewhere";
-    work.onChange(() => {
-      // The page has just stored this tab's work, so a reload must find this tab's base too.
-      const { base = "", sent = [] } = this.#saved;
-      if (this.key && env.store.read().base !== base) this.#save({ base, sent });
-      if (this.unsaved) this.#syncLater();
-      this.changed();
-    });
+    work.onChange(() => this.catchUp());
   }
 
   get about(): About | undefined {
@@ -143,13 +151,19 @@ export class Session {
     return this.#saved.recordLost ? Words.recordLost : Words.revoked;
   }
 
-  get earlier(): readonly EarlierVersion[] {
-    return this.#saved.earlier ?? [];
+  /** The work's main draft, which has the replaced versions. The page writes it too, so each use gets a new object. */
+  get draft(): Draft {
+    return this.#drafts.open();
+  }
+
+  /** The name of the previous student, until this one has said whose the work in this browser is. */
+  get formerName(): string | undefined {
+    return this.key && !this.closed ? this.#saved.former?.name : undefined;
   }
 
   /** The server's time. */
   get now(): number {
-    return this.env.now() + (this.#saved.skew ?? 0);
+    return this.env.browser.now() + (this.#saved.skew ?? 0);
   }
 
   get pastDue(): boolean {
@@ -172,6 +186,13 @@ export class Session {
     return this.#delivery !== undefined;
   }
 
+  /** Call this when the work has changed, or another tab may have changed the record. */
+  catchUp(): void {
+    this.#readRecord();
+    if (this.unsaved) this.#syncLater();
+    this.changed();
+  }
+
   /** Fetches the deadline, the receipts and work from other devices. After a temporary failure it tries again later. */
   refresh(): Promise<void> {
     return this.#inBackground(() => this.#pull());
@@ -181,13 +202,14 @@ export class Session {
   saveDraft(): Promise<void> {
     return this.#inBackground(async () => {
       const { key } = this, text = this.work.text();
-      if (!key || !this.unsaved || this.conflict || this.delivering) return;
+      if (!key || !this.unsaved || this.conflict || this.formerName || this.delivering) return;
       const keepalive = bytes(JSON.stringify(text)) < maxKeepaliveBytes;
       await this.#write(text, (base, init) => {
         this.#abortDraft = this.#abort;
         return this.env.api.saveDraft(key, text, base, { ...init, keepalive });
       });
       this.problem = undefined;
+      if (this.unsaved) this.#syncLater();
     });
   }
 
@@ -217,6 +239,7 @@ export class Session {
   async handIn(name = ""): Promise<void> {
     const text = this.work.text(), delivery = Symbol();
     this.stopTrying();
+    if (!this.work.untouched()) this.draft.setAside(text);
     this.#delivery = delivery;
     this.#show({ is: "sending" });
     // A slow draft must not make the hand-in late.
@@ -259,6 +282,18 @@ export class Session {
     if (!this.delivering) this.attempt = undefined;
     this.changed();
     void this.saveDraft();
+  }
+
+  /** Ends the question whose the work is. If it is the previous student's, it is hidden until they sign in here again. */
+  claim(mine: boolean): void {
+    const { former, base = "" } = this.#saved;
+    if (!former) return;
+    if (!mine && !new Shelf(former.student, this.work.name, this.env.browser).put({ [this.id]: base })) throw { code: "storage", say: Words.cantHide } satisfies Refusal;
+    this.#save({ former: undefined, base: "", sent: [] });
+    if (!mine) return this.#restart();
+    this.#takeShelved();
+    this.stopTrying();
+    void this.refresh();
   }
 
   /** The text of a submission. Rejects with a Refusal. */
@@ -309,7 +344,7 @@ export class Session {
     });
     this.#accept(own, key);
     this.env.keepClassKey(own.about, key);
-    this.#agree("");
+    if (!this.formerName) this.#agree("");
   }
 
   async #hasOtherStudent(student: string, linked: string): Promise<boolean> {
@@ -328,11 +363,12 @@ export class Session {
     if (bytes(text) > textMax) throw { code: "limit", say: Say.tooLarge(bytes(text), textMax) } satisfies Refusal;
     const hash = sha256(text);
     for (let pulled = false; ; pulled = true) {
+      if (this.formerName || this.#ended) throw { code: "stale", say: Words.whoseWork } satisfies Refusal;
       this.#save({ sent: [hash, ...(this.#saved.sent ?? []).filter((h) => h !== hash)].slice(0, maxSent) });
       try {
         const own = await this.#asStudent((init) => send(this.#saved.base ?? "", init));
         this.#accept(own);
-        this.#agree(newest(own)?.sha256 ?? "");
+        if (!this.#overtaken) this.#agree(newest(own)?.sha256 ?? "");
         this.conflict = undefined;
         return own;
       } catch (e) {
@@ -371,7 +407,7 @@ export class Session {
   async #reconcile(own: Own & { readonly text?: string }, byLink: boolean, writing = false): Promise<void> {
     const receipt = newest(own), { base, sent = [] } = this.#saved, text = own.text ?? "";
     this.conflict = undefined;
-    if (this.closed || this.#ended) return;
+    if (this.closed || this.#ended || this.#overtaken || this.formerName) return;
     if (!receipt) return this.#agree("");
     // The page may have the only copy of what the server has lost.
     const draftLost = own.lostDraft !== undefined && [base, this.hash].includes(own.lostDraft);
@@ -396,10 +432,10 @@ export class Session {
     } catch (e) {
       const { code } = e as Refusal;
       if (code !== "pass" && code !== "lost") throw e;
-      const signedOut = { me: undefined, revoked: true, recordLost: code === "lost" };
+      const signedOut = { me: undefined, former: this.#saved.former ?? this.#saved.me, revoked: true, recordLost: code === "lost" };
       this.conflict = undefined;
       // Another tab may have opened the new link.
-      if (this.env.store.read().me?.key === this.#saved.me?.key) this.#save(signedOut);
+      if (this.#store.read().me?.key === this.#saved.me?.key) this.#save(signedOut);
       else this.#saved = { ...this.#saved, ...signedOut };
       // The refusal has no description, and the deadline or the lock may have changed since the stored one.
       await this.#request((init) => this.env.api.about(this.id, init)).then((about) => this.#describe(about), () => undefined);
@@ -409,6 +445,7 @@ export class Session {
 
   async #request<T>(send: (init: RequestInit) => Promise<T>): Promise<T> {
     const abort = new AbortController(), cancel = this.env.after(timeoutMs, () => abort.abort());
+    const { base } = this.#saved;
     this.#abort = abort;
     try {
       return await send({ signal: abort.signal });
@@ -417,11 +454,13 @@ export class Session {
       throw e;
     } finally {
       cancel();
+      this.#readRecord();
+      this.#overtaken = this.#saved.base !== base;
     }
   }
 
   #inTurn<T>(task: () => Promise<T>): Promise<T> {
-    const done = this.#queue.then(task).finally(() => this.changed());
+    const done = this.#queue.then(() => (this.#readRecord(), task())).finally(() => this.changed());
     this.#queue = done.catch(() => undefined);
     return done;
   }
@@ -467,14 +506,36 @@ export class Session {
   #describe(about: About): void {
     // Earlier releases stored a key with its assignment only, and no class.
     const assignmentKey = this.about?.course ? undefined : this.key?.key;
-    this.#save({ about, skew: about.now - this.env.now() });
+    this.#save({ about, skew: about.now - this.env.browser.now() });
     if (assignmentKey && !this.classKey) this.env.keepClassKey(about, assignmentKey);
     if (about.work !== this.work.name) this.closed = "elsewhere";
   }
 
   #accept({ about, student, name, joined, onTime, late }: Own, key = this.#saved.me?.key ?? ""): void {
+    const { me, former = me } = this.#saved, next = { student, name, joined, key, ...(onTime && { onTime }), ...(late && { late }) };
     this.#describe(about);
-    this.remembered = this.#save({ me: { student, name, joined, key, ...(onTime && { onTime }), ...(late && { late }) }, joining: undefined, revoked: false });
+    if (this.#overtaken && me?.key === key && (lastSubmission(me)?.attempt ?? 0) > (lastSubmission(next)?.attempt ?? 0)) return;
+    // A replaced link changes a student's key, and a merge their ID. If both differ, it may be another person.
+    const other = former && former.student !== student && former.key !== key ? former : undefined;
+    this.remembered = this.#save({ me: next, former: other, joining: undefined, revoked: false });
+    if (other && this.work.untouched() && this.draft.earlier.length + this.#drafts.list().length === 0) this.#save({ former: undefined, base: "", sent: [] });
+    if (!this.formerName) this.#takeShelved();
+  }
+
+  /** Brings back what was hidden when this student signed out. */
+  #takeShelved(): void {
+    const shelf = new Shelf(this.me?.student ?? "", this.work.name, this.env.browser);
+    if (this.closed || this.#ended || !shelf.filled) return;
+    if (!this.work.untouched()) this.#setAside(this.work.text());
+    const bases = shelf.take();
+    if (!bases) return;
+    this.#agree(bases[this.id] ?? "");
+    this.#restart();
+  }
+
+  #restart(): void {
+    this.end();
+    this.env.restart();
   }
 
   #agree(base: string): void {
@@ -487,13 +548,23 @@ export class Session {
   }
 
   #setAside(text: string): void {
-    const others = (this.env.store.read().earlier ?? this.earlier).filter((v) => v.text !== text);
-    if (!this.#save({ earlier: [{ at: this.now, text }, ...others].slice(0, maxEarlier) })) this.env.rescue(text);
+    if (!this.draft.setAside(text)) this.env.rescue(text);
+  }
+
+  /** Takes over what the student's other tabs have stored. */
+  #readRecord(): void {
+    const stored = this.#store.read();
+    if (this.#ended || !this.#stored || !this.key || stored.me?.key !== this.key.key) return;
+    // That tab has chosen a version.
+    if (stored.base !== this.#saved.base) this.conflict = undefined;
+    this.#saved = stored;
   }
 
   #save(change: Saved): boolean {
     if (this.#ended) return true;
     this.#saved = { ...this.#saved, ...change };
-    return this.env.store.write({ ...this.env.store.read(), ...change });
+    const written = this.#store.write({ ...this.#store.read(), ...change });
+    this.#stored &&= written;
+    return written;
   }
 }

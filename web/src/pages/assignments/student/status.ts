@@ -34,6 +34,7 @@ export function status(session: Session): Status {
   if (lockedOut(session)) return session.revoked ? { text: Words.keyRevoked, tone: "fault" } : { text: Words.joiningClosed, tone: "doubt" };
   if (outsideClass(session)) return { text: Words.joinFirst, tone: "doubt" };
   if (session.revoked) return { text: Words.keyRevoked, tone: "fault" };
+  if (session.formerName) return { text: Words.whoseWork, tone: "doubt" };
   if (session.conflict) return { text: Words.twoVersions, tone: "doubt" };
   if (last?.damaged) return { text: Words.submissionLost, tone: "fault" };
   if (last?.sha256 === session.hash) return { text: Say.handedIn(Say.when(last.at, session.now), last.attempt, last.late), tone: "good" };

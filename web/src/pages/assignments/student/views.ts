@@ -2,6 +2,7 @@
 
 import { classPath, privatePath } from "../../../clients/class-client/keys";
 import { h } from "../../../base/dom/dom";
+import { versionsButton } from "../../../base/drafts/versions-button";
 import * as Say from "../../../base/words/hand-in";
 import { Words } from "../../../base/words/hand-in";
 import type { Receipt } from "../api";
@@ -97,6 +98,7 @@ function handIn(c: Context): HTMLElement {
   if (!about && !session.problem) return page(Words.loading, buttons(closeButton(c)));
   if (lockedOut(session)) return joiningClosed(c);
   if (about?.course && outsideClass(session)) return joinClass(c, about.course);
+  if (session.formerName) return whoseWork(c, session.formerName);
   if (session.conflict) return conflict(c, session.conflict, attempt && Words.stale);
   const refusal = attempt?.is === "refused" && attempt.why, lost = [me?.onTime, me?.late].filter((r) => r?.damaged);
   const unchanged = [lastSubmission(me), ...lost].some((r) => r?.sha256 === session.hash);
@@ -129,6 +131,7 @@ function receipt(c: Context, r: Receipt): HTMLElement {
 function link(c: Context): HTMLElement {
   const { session } = c, { about, key, problem, unsaved } = session;
   if (outsideClass(session)) return details(c);
+  if (session.formerName) return whoseWork(c, session.formerName);
   if (session.conflict) return conflict(c, session.conflict);
   if (lockedOut(session)) return joiningClosed(c);
   if (!key && !needsName(session)) return page(Words.loading, buttons(closeButton(c)));
@@ -156,10 +159,25 @@ function conflict(c: Context, { text, receipt: r }: Conflict, refusal = "", reso
     buttons(closeButton(c, Words.cancel)));
 }
 
+function whoseWork(c: Context, former: string): HTMLElement {
+  const answer = (label: string, mine: boolean, look = ""): HTMLElement => button(label, () => c.run(async () => {
+    c.session.claim(mine);
+    c.close();
+  }), look);
+  return page(Words.whoseWork, h("p", {}, Say.formerStudent(former, c.session.me?.name ?? "")), note(Words.hiddenNote), alert(c.failure),
+    buttons(answer(Words.notMine, false, "main"), answer(Words.mine, true)));
+}
+
 const downloadButton = ({ session: { work } }: Context): HTMLElement => button(Words.downloadWork, () => downloadWork(work.name, work.text()));
 
 function details(c: Context): HTMLElement {
-  const { session } = c, { about, me, earlier, closed } = session, receipts = closed ? [] : [me?.onTime, me?.late].flatMap((r) => r ?? []);
+  const { session } = c, { about, me, work, closed } = session, receipts = closed ? [] : [me?.onTime, me?.late].flatMap((r) => r ?? []);
+  if (session.formerName) return whoseWork(c, session.formerName);
+  const versions = versionsButton({
+    draft: () => session.draft,
+    restore: (text) => c.run(() => session.restore(text).then(() => c.close())),
+    show: (text) => work.show?.(text) ?? text,
+  });
   const version = (label: string, text: () => Promise<string>): HTMLElement => h("li", { class: "row" }, h("span", {}, label),
     button(Words.download, () => c.run(async () => downloadWork(session.work.name, await text()))),
     button(Words.restore, () => c.run(async () => session.restore(await text()).then(() => c.close()))));
@@ -170,11 +188,10 @@ function details(c: Context): HTMLElement {
     who(c),
     !closed && review(c),
     list(Words.submissions, receipts.map((r) => version(Say.submission(r.attempt, r.late, Say.exactly(r.at), code(c, r)), () => session.submission(r)))),
-    list(Words.earlier, earlier.map((v) => version(Say.replaced(Say.exactly(v.at)), () => Promise.resolve(v.text)))),
-    receipts.length + earlier.length > 0 && note(Words.restoreNote),
+    receipts.length > 0 && note(Words.restoreNote),
     alert(c.failure || (session.problem && !closed ? explain(session.problem) : "")),
     !closed && note(Say.privacy(about?.deletes)),
-    buttons(!closed && session.joinable && button(Words.otherDevice, () => c.open("link")), closeButton(c)));
+    buttons(!closed && session.joinable && button(Words.otherDevice, () => c.open("link")), versions, closeButton(c)));
 }
 
 export const views: Readonly<Record<View, (c: Context) => HTMLElement>> = {
