@@ -298,6 +298,14 @@ const cases: Record<string, (world: World) => Promise<void>> = {
     same([second.text, second.session.conflict], ["newer", undefined]);
   },
 
+  async "the replaced versions of an earlier release become earlier versions"(world) {
+    const d = await ada(world), record = JSON.parse(d.profile.items.get("ql-student:A") ?? "") as object;
+    d.profile.items.set("ql-student:A", JSON.stringify({ ...record, earlier: [{ at: 2, text: "second" }, { at: 1, text: "first" }] }));
+    await d.reload();
+    same(earlier(d), ["second", "first"]);
+    handedIn(d, 1);
+  },
+
   async "typing on keeps what was handed in"(world) {
     const d = await ada(world);
     d.type("one!");
