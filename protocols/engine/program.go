@@ -11,9 +11,10 @@ type Program struct {
 	Scenario string
 	// Compile returns the protocol that another program in the same language declares. Its errors are of type *ProgramError.
 	Compile func(source string) (*Protocol, error)
-	// Generator compiles code that writes scenarios for this program, line by line, and returns a function that writes one. Errors from
-	// either function are of type *ProgramError, with a line of source. It is nil if this process can't run programs.
-	Generator func(source string) (func(Generated) error, error)
+	// Generator compiles code that writes scenarios for this program, line by line, and returns a function that calls the named one of
+	// its functions to write one. Errors from either are of type *ProgramError, with a line of source. It is nil if this process can't run
+	// programs.
+	Generator func(source string) (func(name string, run Generated) error, error)
 }
 
 // Generated is a run whose scenario is written while it runs.

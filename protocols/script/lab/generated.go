@@ -36,23 +36,6 @@ type generated struct {
 	err                 error // why the generator was ended, unless the run failed
 }
 
-// overlay returns the shared code followed by a generator, which stays on its lines.
-func overlay(shared, generator string) string {
-	return shared + generator[strings.Count(shared, "\n"):]
-}
-
-// inGenerator turns an error on a line of a generator into one that quotes the line.
-func inGenerator(code string, err error) error {
-	e, ok := errors.AsType[*engine.ProgramError](err)
-	if !ok {
-		return err
-	}
-	if lines := strings.Split(code, "\n"); e.Line >= 1 && e.Line <= len(lines) {
-		return &lineError{strings.TrimSpace(lines[e.Line-1]), e.Text}
-	}
-	return errors.New(e.Text)
-}
-
 // finish returns the run after the generator has ended with err.
 func (g *generated) finish(err error) (*run, error) {
 	switch {

@@ -122,6 +122,17 @@ func TestAGeneratorsErrorQuotesItsLine(t *testing.T) {
 	}
 }
 
+func TestGeneratorsDoNotAffectEachOther(t *testing.T) {
+	const passes = "def scenario():\n    do('cluster script')\n    do(f'expect acknowledged = {calls()}')\n"
+	checks := "====\ndef calls():\n    return 0\n" + gate + "test a 1 seeds 1\n" + passes + "test b 1 seeds 1\ndef calls():\n    return 1\n" + passes +
+		"test c 1 seeds 1\n" + passes
+	for _, more := range []string{"", "test d 1 seeds 1\ndef scenario():\n    nodes(Missing)\n"} {
+		if _, g := grade(t, checks+more, read(t, "counter.py"), "a"); g.Points() != 3 || g.Results[2].Status != lab.Failed {
+			t.Errorf("want only b and d to fail: %+v", g.Results)
+		}
+	}
+}
+
 func TestALabIncludesAnother(t *testing.T) {
 	others := map[string]string{"first": example(t), "cycle": gate + "also include cycle\n"}
 	find := func(name string) (string, error) {

@@ -92,7 +92,6 @@ type job interface {
 // Grade starts grading a submission. The results depend only on the arguments. lookup must know the language: see script.Lookup.
 func (l *Lab) Grade(submission, secret string, lookup func(string) *engine.Protocol) *Grading {
 	g := &Grading{lab: l, own: Own(submission), secret: secret, lookup: lookup, Results: make([]Result, len(l.Checks))}
-	g.generators = map[string]func(engine.Generated) error{}
 	for i := range g.Results {
 		g.Results[i] = Result{Check: &l.Checks[i], Status: Pending}
 	}

@@ -41,16 +41,8 @@ func (g *Grading) runsOf(part *Check, source string) (_ *runs, err error) {
 	if g.protocol.Program.Generator == nil { // the first test is never generated, so the submission has been compiled
 		return nil, say.Errorf("this process does not run programs")
 	}
-	if g.generators[part.Generator] == nil {
-		code := overlay(g.lab.shared, part.Generator)
-		generate, err := g.protocol.Program.Generator(code)
-		if err != nil {
-			return nil, inGenerator(code, err)
-		}
-		g.generators[part.Generator] = func(run engine.Generated) error { return inGenerator(code, generate(run)) }
-	}
-	r.generate = g.generators[part.Generator]
-	return r, nil
+	r.generate, err = g.generator(part.Generator)
+	return r, err
 }
 
 // parse reads a scenario for the submission, which it compiles only once.

@@ -23,7 +23,7 @@ type generator struct {
 }
 
 // Generator implements the function of that name in [engine.Program].
-func (r *runtime) Generator(source string) (generate func(engine.Generated) error, err error) {
+func (r *runtime) Generator(source string) (generate func(string, engine.Generated) error, err error) {
 	defer catchProgramError(&err)
 	g := &generator{machine: r.load(r.Params, nil)}
 	g.interp.Extend(g.draw, starlark.StringDict{
@@ -43,10 +43,10 @@ func (r *runtime) Generator(source string) (generate func(engine.Generated) erro
 	if err := g.interp.Add(strings.Repeat("\n", above) + source); err != nil {
 		return nil, located(err)
 	}
-	return func(run engine.Generated) (err error) {
+	return func(name string, run engine.Generated) (err error) {
 		defer catchProgramError(&err)
 		g.run, g.global = run, nil
-		if _, err := g.callFunction(program.Function{Name: generatorName, Module: len(r.Modules)}); err != nil {
+		if _, err := g.callFunction(program.Function{Name: name, Module: len(r.Modules)}); err != nil {
 			return located(err)
 		}
 		return nil

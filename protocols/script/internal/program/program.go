@@ -78,7 +78,7 @@ type Runtime interface {
 
 // A generating runtime can also run the code that generates a lab's scenarios: see [engine.Program].
 type generating interface {
-	Generator(source string) (func(engine.Generated) error, error)
+	Generator(source string) (func(string, engine.Generated) error, error)
 }
 
 // Language returns the protocol that stands for the language. newRuntime is called for each program that it compiles.
