@@ -260,11 +260,13 @@ func TestAMissedGoalPointsAtItsCause(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, c := range []struct{ lab, program, text, line string }{
-		{"two-phase-commit", silent.Code, "Since its restart, n2 has received nothing", "def "},
-		{"raft-election", noHeartbeats, "which had received no message for", "def timer_election"},
+	for _, c := range []struct{ lab, except, program, text, line string }{
+		{"two-phase-commit", "", silent.Code, "Since its restart, n2 has received nothing", "def "},
+		{"raft-election", "failover", noHeartbeats, "which had received no message for", "def timer_election"}, // failover counts heartbeats
 	} {
-		r := firstNotPassed(checks(t, c.lab), c.program)
+		l := checks(t, c.lab)
+		l.Checks = slices.DeleteFunc(l.Checks, func(check lab.Check) bool { return check.Name == c.except })
+		r := firstNotPassed(l, c.program)
 		if r == nil || !strings.Contains(r.Text, c.text) || r.Line == 0 || !strings.Contains(strings.Split(c.program, "\n")[r.Line-1], c.line) {
 			t.Errorf("%s: %+v", c.lab, r)
 		}

@@ -42,8 +42,8 @@ func countRules(t *testing.T, dir string) int {
 func TestEveryRuleHasASolutionThatBreaksIt(t *testing.T) {
 	for _, dir := range folders(t) {
 		rules, all := countRules(t, dir), solutions(t, dir)
-		if !slices.ContainsFunc(all, func(s lessons.Solution) bool { return s.Breaks > 0 }) {
-			continue
+		if rules == 0 {
+			t.Errorf("%s/lab.md has no numbered rules", dir)
 		}
 		for rule := 1; rule <= rules; rule++ {
 			if !slices.ContainsFunc(all, func(s lessons.Solution) bool { return s.Breaks == rule }) {
