@@ -83,7 +83,7 @@ func TestARegradeMatchesMoodlesStudentsByIDAndSaysHowToImportIt(t *testing.T) {
 		"in/Ana Lee_2_assignsubmission_file/echo.py": echoWithoutRetries,
 	}))
 	args := []string{"echo.lab", "in", "--per-student", "--secret", "s"}
-	gradeAndExpect(t, args, "Allow updating records that have been modified more recently in Moodle than in the spreadsheet")
+	gradeAndExpect(t, args, "maximum grade to 7, because", "Allow updating records that have been modified more recently in Moodle than in the spreadsheet")
 	overwrite(t, "echo.lab", stricterEcho)
 	gradeAndExpect(t, args, "1 total differs")
 	if changes := readFile(t, "grades-echo/changes.csv"); !strings.Contains(changes, "\r\nAna Lee (2),2,7,3,The checks have changed.,") {

@@ -125,6 +125,7 @@ func (m *Main) gradeClass(ctx context.Context, g *grading.Grader, w grading.Want
 	if gradebook.Text != "" {
 		fmt.Fprintf(m.Stdout, "To import the totals into %s, upload %s\n", c.platform, filepath.Join(o.out, gradebook.Name))
 		if c.platform == grading.Moodle {
+			fmt.Fprintf(m.Stdout, "First set the assignment's maximum grade to %d, because Moodle doesn't scale the totals.\n", g.Points())
 			fmt.Fprintln(m.Stdout, "Don't import it for a group assignment: Moodle would take the groups' IDs for participants'.")
 			fmt.Fprintln(m.Stdout, moodleRegrade)
 		}

@@ -84,7 +84,7 @@ var (
 	receiptText = regexp.MustCompile(`(?s)\nSubmission Field: *\n(.*?)\nComments: *\n`)
 )
 
-// fromGitHub recognizes a repository. `gh classroom clone student-repos` clones each into ASSIGNMENT-submissions/ASSIGNMENT-USERNAME.
+// fromGitHub recognizes a repository. GitHub Classroom's clones are named ASSIGNMENT-submissions/ASSIGNMENT-USERNAME.
 func (u *upload) fromGitHub(parent string) bool {
 	assignment, cloned := strings.CutSuffix(parent, "-submissions")
 	user, named := strings.CutPrefix(u.label, assignment+"-")
