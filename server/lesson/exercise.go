@@ -16,10 +16,15 @@ func (l *Lesson) Exercises() []*Exercise { return blocks[*Exercise](l) }
 func (p *parser) exercise(line int, text string) Block {
 	b := &Exercise{Line: line, Number: len(p.lesson.Exercises()) + 1}
 	if p.decode(line, text, b) {
-		for _, paragraphs := range []Lines{b.Ask, b.Solution} {
-			for i := range paragraphs {
-				p.inline(&paragraphs[i])
-			}
+		for i := range b.Ask {
+			p.inline(&b.Ask[i])
+		}
+		l, open := p.lesson, len(p.lesson.Attachments)
+		for i := range b.Solution {
+			p.inline(&b.Solution[i])
+		}
+		if l.HoldsAnswers() {
+			l.Attachments, l.HeldAttachments = l.Attachments[:open], append(l.HeldAttachments, l.Attachments[open:]...)
 		}
 	}
 	return b

@@ -92,6 +92,9 @@ func (p *parser) defaults() {
 	if h.Title.Source == "" && len(p.problems) == 0 {
 		p.problem(1, "missing title: start the file with a heading, such as # Week 3, or add title to the front matter")
 	}
+	if _, err := AnswersArePublic(h.Answers); err != nil {
+		p.problem(h.Answers.Line, "%v", err)
+	}
 	h.Part.Source = cmp.Or(h.Part.Source, "More lessons")
 	if h.Minutes < 1 {
 		h.Minutes = 1 + len(strings.Fields(string(p.source)))/220 + len(p.lesson.figures)

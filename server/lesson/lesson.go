@@ -24,6 +24,8 @@ type Lesson struct {
 	Attachments []string // the images and files that it refers to, relative to its folder
 	Scenarios   []string // a custom lesson's scenario files, without stray text files
 
+	HeldAttachments []string // the files that its model solutions refer to, if it holds its answers
+
 	figures  map[string]*Figure
 	needed   []string // the files that its blocks name
 	document bool     // see ReadDocument
@@ -54,6 +56,7 @@ type Head struct {
 	Protocol Text   `yaml:"protocol"`
 	Asked    []Text `yaml:"asked,optional"`
 	Sources  []Text `yaml:"sources"`
+	Answers  Text   `yaml:"answers,optional"` // see [Lesson.HoldsAnswers]
 
 	Interview *ShortAnswer `yaml:"interview,optional"`
 }

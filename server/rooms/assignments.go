@@ -25,7 +25,7 @@ var (
 )
 
 // RouteAssignments adds the requests that packages assignments and classes document. materials looks up what the site can assign.
-func (h *Rooms) RouteAssignments(mux *http.ServeMux, materials assignments.Materials) {
+func (h *Rooms) RouteAssignments(mux Router, materials assignments.Materials) {
 	for verb, handler := range h.assignmentHandlers(materials) {
 		mux.HandleFunc("POST /rooms/assignments/"+verb, handler)
 	}
@@ -179,4 +179,15 @@ func (h *Rooms) AssignmentPage(ctx context.Context, id string) (string, error) {
 		return "", nil
 	}
 	return about.Page, err
+}
+
+// TaughtWork returns what an assignment assigns, or an error unless the key is its teacher's.
+func (h *Rooms) TaughtWork(ctx context.Context, id, key string) (string, error) {
+	ctx, cancel := context.WithTimeout(ctx, answerTime)
+	defer cancel()
+	if err := h.opens(ctx); err != nil {
+		return "", err
+	}
+	work, err := h.assignmentStore(nil).TaughtWork(ctx, assignments.Request{ID: id, Key: key})
+	return work, explainStorage(err)
 }

@@ -23,8 +23,14 @@ const (
 	patience   = 45 * time.Second // for who has pressed a button: less than the minute that proxies give an answer
 )
 
+// A Router takes routes, as an [http.ServeMux] does.
+type Router interface {
+	Handle(pattern string, handler http.Handler)
+	HandleFunc(pattern string, handler func(http.ResponseWriter, *http.Request))
+}
+
 // Route adds what the rooms answer to a site.
-func (h *Rooms) Route(mux *http.ServeMux) {
+func (h *Rooms) Route(mux Router) {
 	mux.HandleFunc("POST /rooms", answering(h, h.opened))
 	mux.HandleFunc("POST /rooms/code", answering(h, h.checkCode))
 	mux.HandleFunc("POST /rooms/join", answering(h, h.joined))

@@ -23,8 +23,11 @@ func (s *Server) attachment(w http.ResponseWriter, r *http.Request) {
 		s.notFound(w, r)
 		return
 	}
-	name := r.PathValue("name")
-	file, err := s.Shelf.Attachment(r.PathValue("id"), name)
+	id, name := r.PathValue("id"), r.PathValue("name")
+	file, err := s.Shelf.Attachment(id, name)
+	if err != nil && s.AuthorKey.Opens(id, r.URL.Query().Get("key")) {
+		file, err = s.Shelf.HeldAttachment(id, name)
+	}
 	if err != nil {
 		http.Error(w, "file not found in this lesson", http.StatusNotFound)
 		return

@@ -32,7 +32,7 @@ func withBasePath(path string, site http.Handler) http.Handler {
 }
 
 // places are the first parts of the site's addresses.
-var places = []string{"about", "assets", "assignments", "builds", "classes", "design", "docs", "element.js", "embed", "evidence", "favicon.ico", "find", "glossary", "interview", "labs", "lessons", "map", "play", "preview", "protocols", "robots.txt", "roles", "room", "rooms", "scenarios", "setup", "sitemap.xml", "syllabus", "teach", "ws"}
+var places = []string{"about", "answers", "assets", "assignments", "builds", "classes", "design", "docs", "element.js", "embed", "evidence", "favicon.ico", "find", "glossary", "interview", "labs", "lessons", "map", "play", "preview", "protocols", "robots.txt", "roles", "room", "rooms", "scenarios", "setup", "sitemap.xml", "syllabus", "teach", "ws"}
 
 // Path returns the base path of the site's public URL, such as "/lab", or "" if there is none.
 func Path(address string) (string, error) {
@@ -42,7 +42,7 @@ func Path(address string) (string, error) {
 	}
 	path := strings.TrimRight(u.Path, "/")
 	// Sites were hosted under these paths before their pages existed. There, they need a proxy that keeps the prefix.
-	if first, _, _ := strings.Cut(strings.TrimPrefix(path, "/"), "/"); !slices.Contains([]string{"labs", "design", "roles", "assignments", "classes", "setup", "docs"}, first) && slices.Contains(places, first) {
+	if first, _, _ := strings.Cut(strings.TrimPrefix(path, "/"), "/"); !slices.Contains([]string{"labs", "design", "roles", "assignments", "classes", "setup", "docs", "answers"}, first) && slices.Contains(places, first) {
 		return "", fmt.Errorf("%s: the base path cannot start with /%s, because the site uses that path itself", address, first)
 	}
 	if path != "" && !validBasePath.MatchString(path) {

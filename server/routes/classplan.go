@@ -15,6 +15,7 @@ import (
 type classPlan struct {
 	Part int        `json:"part"`
 	Plan []planStep `json:"plan"`
+	Held string     `json:"held,omitempty"` // the lesson whose answers it lacks
 }
 
 // A planStep continues a class with a run or "Play a node".
@@ -55,6 +56,9 @@ func planJSON(plan []pages.Stage, start int) string {
 		return ""
 	}
 	made := classPlan{Part: start, Plan: make([]planStep, len(plan))}
+	if plan[start].Held {
+		made.Held = plan[start].Lesson
+	}
 	for i, x := range plan {
 		made.Plan[i] = planStep{Name: x.Heading, Run: x.Opens, At: x.At, Until: x.Until, Roles: x.Roles, Text: x.Ask.Text, Options: x.Ask.Options, Goal: x.Goal, View: x.View, Why: x.Why, Whys: x.Ask.Whys, See: x.See, Presses: x.Presses}
 		made.Plan[i].Branch, made.Plan[i].Challenge = x.Branch, x.Challenge

@@ -29,9 +29,7 @@ func (s *Server) leftOut(w http.ResponseWriter, r *http.Request, wrong lesson.Pr
 	f := &s.words.Failure
 	page := pages.Failure{Frame: s.reader(r, f.LeftOutTitle, f.LeftOut), Heading: f.LeftOut, Text: f.LeftOutText}
 	page.Canonical = ""
-	for _, p := range wrong {
-		page.Lines = append(page.Lines, p.Error())
-	}
+	page.Lines = s.problemLines(wrong)
 	s.page(w, r, http.StatusNotFound, page.Page())
 }
 

@@ -51,9 +51,7 @@ func (s *Server) missingLab(w http.ResponseWriter, r *http.Request, id string) {
 func (s *Server) hasErrors(w http.ResponseWriter, r *http.Request, heading, text string, problems lesson.Problems) {
 	page := pages.Failure{Frame: s.reader(r, heading, heading), Heading: heading, Text: text}
 	page.Canonical = ""
-	for _, p := range problems {
-		page.Lines = append(page.Lines, p.Error())
-	}
+	page.Lines = s.problemLines(problems)
 	s.page(w, r, http.StatusNotFound, page.Page())
 }
 

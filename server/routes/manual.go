@@ -13,6 +13,7 @@ import (
 	"quorumlab/server/internal/content/manual"
 	"quorumlab/server/internal/pages"
 	"quorumlab/server/internal/pages/manualpage"
+	"quorumlab/server/rooms"
 	"quorumlab/web/docs"
 )
 
@@ -26,7 +27,7 @@ var manualPages = sync.OnceValue(func() []manual.Page {
 })
 
 // routeManual adds the manual's pages, their aliases and their pictures.
-func (s *Server) routeManual(mux *http.ServeMux) {
+func (s *Server) routeManual(mux rooms.Router) {
 	for _, pattern := range []string{manual.Root, manual.Root + "/{name}"} {
 		mux.Handle(pattern, s.reading(s.manualPage))
 	}

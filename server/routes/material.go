@@ -1,13 +1,17 @@
 package routes
 
 import (
+	"cmp"
 	"encoding/json"
+	"errors"
 	"net/http"
 	"slices"
 	"strings"
 
 	"quorumlab/server/internal/coursework/assignments"
 )
+
+var errOtherWork = errors.New("that assignment is for other work")
 
 // An assignable is a lab, lesson or design exercise that a teacher can assign.
 type assignable struct {
@@ -16,6 +20,8 @@ type assignable struct {
 	Minutes              int  // how long it takes, or 0 if that is unknown
 
 	spec func() string
+	// openSpec, unless nil, is the spec without the correct answers, which only a grader needs.
+	openSpec func() string
 }
 
 // kind is "lab", "lesson" or "design".
@@ -33,26 +39,41 @@ func (s *Server) assignable() []assignable {
 	)
 }
 
-// material returns something that can be assigned, with all that its grader needs.
-func (s *Server) material(work string) (assignments.Material, bool) {
+func (s *Server) findAssignable(work string) (assignable, bool) {
 	for _, a := range s.assignable() {
 		if a.Work == work {
 			a.Spec = a.spec()
-			return a.Material, true
+			return a, true
 		}
 	}
-	return assignments.Material{}, false
+	return assignable{}, false
 }
 
-// materialFile serves a material to the teacher's grader. It has nothing that the students' page doesn't.
+// material returns something that can be assigned, with all that its grader needs.
+func (s *Server) material(work string) (assignments.Material, bool) {
+	a, ok := s.findAssignable(work)
+	return a.Material, ok
+}
+
+// materialFile serves a material to a student's page, and to the teacher's grader, which posts an assignment's ID and key.
 func (s *Server) materialFile(w http.ResponseWriter, r *http.Request) {
-	m, ok := s.material(r.PathValue("kind") + "/" + r.PathValue("name"))
-	if !ok {
+	a, ok := s.findAssignable(r.PathValue("kind") + "/" + r.PathValue("name"))
+	switch {
+	case !ok:
 		s.notFound(w, r)
 		return
+	case a.openSpec == nil:
+	case r.Method != http.MethodPost:
+		a.Spec = a.openSpec()
+	default:
+		posted := postedKey(w, r)
+		if work, err := s.Rooms.TaughtWork(r.Context(), posted.ID, posted.Key); work != a.Work {
+			refuseKey(w, cmp.Or(err, errOtherWork).Error())
+			return
+		}
 	}
 	w.Header().Set("Content-Type", "application/json")
 	w.Header().Set("Cache-Control", "no-store")
 	w.Header().Set("Content-Disposition", "attachment") // so that a base path is not added to what looks like a link
-	_ = json.NewEncoder(w).Encode(m)                    // an error means that the client has disconnected
+	_ = json.NewEncoder(w).Encode(a.Material)           // an error means that the client has disconnected
 }

@@ -16,14 +16,29 @@ func (s *Server) assignableLessons() (all []assignable) {
 		return nil
 	}
 	for _, l := range now.Lessons.Lessons() {
-		all = append(all, assignable{
+		a := assignable{
 			Material: assignments.Material{Work: "lesson/" + l.ID, Title: lesson.Plain(l.Head.Title.Source), Page: "/lessons/" + url.PathEscape(l.ID)},
 			Custom:   l.Custom,
 			Minutes:  l.Head.Minutes,
 			spec:     func() string { return now.answerKey(l).String() },
-		})
+		}
+		if l.HoldsAnswers() {
+			a.openSpec = func() string { return withoutRightOptions(now.answerKey(l)).String() }
+		}
+		all = append(all, a)
 	}
 	return all
+}
+
+func withoutRightOptions(k *answerkey.Key) *answerkey.Key {
+	for _, item := range k.Items {
+		for _, wording := range item.Wordings {
+			for i := range wording.Options {
+				wording.Options[i].Right = false
+			}
+		}
+	}
+	return k
 }
 
 func (m *content) answerKey(l *lesson.Lesson) *answerkey.Key {

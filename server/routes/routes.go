@@ -8,12 +8,18 @@ import (
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
 	"quorumlab/server/assets"
+	"quorumlab/server/rooms"
 )
 
 // routes is the site: every address that anybody may ask for. A list has no slash at its end; with one it is asked for again
 // without.
 func (s *Server) routes() *http.ServeMux {
 	mux := http.NewServeMux()
+	s.route(mux)
+	return mux
+}
+
+func (s *Server) route(mux rooms.Router) {
 	mux.Handle("/", s.reading(s.notFound))
 	mux.Handle("/{$}", s.reading(s.home))
 	mux.Handle("/lessons", s.reading(s.lessons))
@@ -64,6 +70,9 @@ func (s *Server) routes() *http.ServeMux {
 		mux.Handle("/assignments/address", s.reading(s.publicAddress))
 		mux.Handle("/room/{code}/qr.svg", s.reading(s.picture))
 		mux.Handle("/classes/{id}/home", s.reading(s.studentHome))
+		for _, pattern := range []string{"/answers", "/answers/{id}"} {
+			mux.Handle(pattern, s.allow(s.answers, http.MethodGet, http.MethodHead, http.MethodPost))
+		}
 	}
 	for _, list := range []string{"/lessons", "/labs", "/design", "/roles", "/interview", "/play", "/map", "/find", "/glossary", "/protocols", "/evidence", "/embed", "/about", "/syllabus", "/teach", "/setup", "/room"} {
 		mux.Handle(list+"/{$}", s.reading(http.RedirectHandler(list, http.StatusMovedPermanently).ServeHTTP))
@@ -82,12 +91,11 @@ func (s *Server) routes() *http.ServeMux {
 		s.Rooms.Route(mux)
 		s.Rooms.RouteAssignments(mux, s.material)
 		mux.Handle("/assignments/{id}", s.reading(s.assignmentLink))
-		mux.Handle("/assignments/material/{kind}/{name}", s.reading(s.materialFile))
+		mux.Handle("/assignments/material/{kind}/{name}", s.allow(s.materialFile, http.MethodGet, http.MethodHead, http.MethodPost))
 	} else if s.Assets.Provisional() {
 		mux.HandleFunc("POST /rooms", refuseRooms)
 		mux.HandleFunc("POST /rooms/", refuseRooms)
 	}
-	return mux
 }
 
 // adminRoutes are for operators, on an address of their own that no reader reaches. Health is answered here too: this

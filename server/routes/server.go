@@ -9,6 +9,7 @@
 //	door.go     the way into a room; reach.go where phones find this server
 //	teach.go    the page for teachers, and a plan for each lesson
 //	classplan.go the plan that a run's page hands on to a room
+//	answers.go  what other pages hold back of a teacher's own material
 //	interview.go the questions of an interview
 //	embed.go    a figure in a frame on somebody else's page
 //	texts.go    scenarios as text and as what a figure starts from
@@ -36,6 +37,7 @@ import (
 	"quorumlab/server/assets"
 	"quorumlab/server/catalog"
 	"quorumlab/server/internal/build/licenses"
+	"quorumlab/server/internal/content/authorkey"
 	"quorumlab/server/internal/content/shelf"
 	"quorumlab/server/internal/pages"
 	"quorumlab/server/lesson"
@@ -57,6 +59,9 @@ type Config struct {
 	Log       *slog.Logger  // each request, and what goes wrong
 	Rooms     *rooms.Rooms  // shared rooms, which Run closes; nil for none
 	Drain     time.Duration // how long a server that was told to stop still takes new requests, with /readyz failing
+
+	// AuthorKey opens the answers on the Shelf. Without one, no request gets them.
+	AuthorKey authorkey.Key
 
 	// Preparer, unless nil, is called before a lesson or a question's parts are used, so that Lesson.Tell can wait until then.
 	Preparer func(*lesson.Lesson)

@@ -145,6 +145,8 @@ func sampleAssets(t *testing.T) *assets.Assets {
 		{"roles.js", "roles-ZZZZZZZZ.js", "text/javascript; charset=utf-8"},
 		{"student.css", "student-ZZZZZZZZ.css", "text/css; charset=utf-8"},
 		{"student.js", "student-ZZZZZZZZ.js", "text/javascript; charset=utf-8"},
+		{"answers.css", "answers-ZZZZZZZZ.css", "text/css; charset=utf-8"},
+		{"answers.js", "answers-ZZZZZZZZ.js", "text/javascript; charset=utf-8"},
 		{"map.js", "map-XXXXXXXX.js", "text/javascript; charset=utf-8"},
 		{"begin.js", "begin-YYYYYYYY.js", "text/javascript; charset=utf-8"},
 		{"worker.js", "worker-DDDDDDDD.js", "text/javascript; charset=utf-8"},

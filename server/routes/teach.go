@@ -96,13 +96,24 @@ var playedInClass = map[string]string{
 type planner struct {
 	*Server
 	of   *lesson.Lesson
+	held bool // leave out whatever tells an answer
 	plan []pages.Stage
 }
 
-// planOf builds the class plan for a lesson. Every stage happens in the room. Each prediction becomes a vote that the room's run then
-// answers, and each incident a vote on a finished run. Then the class may play the nodes at tables. It ends with a challenge.
+// planOf returns a lesson's class plan as anyone may read it.
 func (s *Server) planOf(l *lesson.Lesson) []pages.Stage {
-	w, p := &s.words.Teach, planner{Server: s, of: l}
+	return (&planner{Server: s, of: l, held: l.HoldsAnswers()}).build()
+}
+
+// planWithAnswers returns a lesson's whole class plan.
+func (s *Server) planWithAnswers(l *lesson.Lesson) []pages.Stage {
+	return (&planner{Server: s, of: l}).build()
+}
+
+// build makes the class plan for a lesson. Every stage happens in the room. Each prediction becomes a vote that the room's run then
+// answers, and each incident a vote on a finished run. Then the class may play the nodes at tables. It ends with a challenge.
+func (p *planner) build() []pages.Stage {
+	w, l := &p.words.Teach, p.of
 	for _, b := range l.Blocks {
 		switch b := b.(type) {
 		case *lesson.Predict:
@@ -128,6 +139,9 @@ func (p *planner) add(x pages.Stage, minutes int, presses []string) {
 	}
 	x.From, x.To, x.Lesson, x.Name, x.Plan = at, at+minutes, p.of.ID, p.of.Name(), p.of.ID
 	x.Presses = slices.Concat([]string{first}, presses)
+	if p.held {
+		x.Held, x.Why, x.See, x.Ask = true, "", "", pages.Question{Text: x.Ask.Text, Options: x.Ask.Options}
+	}
 	p.plan = append(p.plan, x)
 }
 
@@ -156,6 +170,9 @@ func (p *planner) predict(b *lesson.Predict) {
 	switch {
 	case f.Curtain != nil: // the point is that several runs look alike, which the figure's title may say
 		x.Heading, x.Class = pages.Put(clientViewHeading, "client", f.Curtain.Client.Source), w.VotesThenSees
+		p.add(x, voteMinutes, w.PressReveal)
+	case answering != shown && p.held: // the replay's branch is the answer
+		x.Class, x.Branch, x.At = w.VotesThenSees, shown, b.Until.Source
 		p.add(x, voteMinutes, w.PressReveal)
 	case answering != shown: // the class must see what went wrong before it can choose what would have prevented that
 		replay := pages.Stage{
@@ -193,7 +210,7 @@ func (p *planner) challenge(c *lesson.Challenge) {
 		Heading: w.TriesHeading, Part: "challenge-" + c.Name.Source, Class: pages.Put(w.Tries, "ask", task.Text),
 		Opens: p.run(f.Name), View: lesson.ReadOff(f.View), Challenge: task,
 	}
-	if c.Impossible {
+	if c.Impossible && !p.held {
 		x.Class += " " + pages.Put(impossibleForTeacher, "why", lesson.Plain(c.Won.Source))
 		task.Limits = append(task.Limits, impossibleForStudents)
 	}

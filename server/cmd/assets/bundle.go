@@ -77,7 +77,7 @@ func bundle(web string, built, apart []output, id string) ([]output, error) {
 	}
 	styles, err := esbuild(web, api.BuildOptions{
 		EntryPoints: []string{"styles/quorumlab.css", "styles/site.css", "styles/home.css", "styles/lesson.css", "styles/markdown.css", "styles/interview.css", "styles/lists.css", "styles/map.css", "styles/glossary.css", "styles/evidence.css", "styles/labs.css", "styles/design.css", "styles/roles.css", "styles/room.css", "styles/results.css", "styles/assign.css", "styles/console.css",
-			"styles/desk.css", "styles/gradebook.css", "styles/student.css", "styles/manual.css"},
+			"styles/desk.css", "styles/gradebook.css", "styles/student.css", "styles/answers.css", "styles/manual.css"},
 		Loader: map[string]api.Loader{".woff2": api.LoaderFile, ".svg": api.LoaderFile},
 	})
 	if err != nil {
@@ -143,7 +143,7 @@ func bundle(web string, built, apart []output, id string) ([]output, error) {
 	if err != nil {
 		return nil, err
 	}
-	results, err := esbuild(web, splitting("src/entry/results.ts", defines, "src/entry/gradebook.ts", "src/entry/desk.ts", "src/entry/student.ts"))
+	results, err := esbuild(web, splitting("src/entry/results.ts", defines, "src/entry/gradebook.ts", "src/entry/desk.ts", "src/entry/student.ts", "src/entry/answers.ts"))
 	if err != nil {
 		return nil, err
 	}

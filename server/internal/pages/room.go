@@ -76,6 +76,7 @@ type Stage struct {
 
 	Branch    string          // of the scenario; "" for main
 	Challenge *StageChallenge // what everyone tries, if anything
+	Held      bool            // its lesson holds its answers, so it has none
 }
 
 // A StageChallenge is the members of a room's challenge entry, as package roomlog describes them.

@@ -19,6 +19,7 @@ import (
 	"quorumlab/server/catalog"
 	"quorumlab/server/cli"
 	"quorumlab/server/internal/build/livesite"
+	"quorumlab/server/internal/content/authorkey"
 	"quorumlab/server/internal/content/shelf"
 	"quorumlab/server/rooms"
 	server "quorumlab/server/routes"
@@ -33,6 +34,8 @@ type serveOptions struct {
 	rooms           roomOptions
 	log             logOptions
 	drain           time.Duration
+
+	authorKey authorkey.Key // not a flag; "" without custom lessons
 }
 
 // serve defines the command that runs the web server.
@@ -109,6 +112,9 @@ func (m *Main) host(ctx context.Context, o serveOptions, log *slog.Logger) error
 		if own, err = m.openShelf(o.lessons); err != nil {
 			return fmt.Errorf("--lessons: %w", err)
 		}
+		if o.authorKey, err = loadAuthorKey(o.rooms.data); err != nil {
+			return err
+		}
 	}
 	site, err := listen("addr", o.addr)
 	if err != nil {
@@ -144,6 +150,7 @@ func (m *Main) host(ctx context.Context, o serveOptions, log *slog.Logger) error
 			Interview: questions,
 			Preparer:  pending.prepare,
 			Shelf:     own,
+			AuthorKey: o.authorKey,
 			Assets:    files,
 			URL:       o.url,
 			Featured:  catalog.Featured,
@@ -162,6 +169,15 @@ func (m *Main) host(ctx context.Context, o serveOptions, log *slog.Logger) error
 	return follower.run(ctx, s, site, admin)
 }
 
+// loadAuthorKey returns the key in the directory that --data names.
+func loadAuthorKey(data string) (authorkey.Key, error) {
+	dir, err := prepareData(data)
+	if err != nil {
+		return "", err
+	}
+	return authorkey.Load(dir)
+}
+
 // address returns the site's URL.
 func (o *serveOptions) address(site net.Listener) string {
 	return cmp.Or(o.url, "http://"+reachable(site.Addr()))
@@ -176,6 +192,10 @@ func (m *Main) announce(o serveOptions, site, admin net.Listener) {
 	}
 	for _, line := range o.exposure(site.Addr(), adminAddr, interfaceAddresses) {
 		fmt.Fprintln(m.Stdout, line)
+	}
+	if o.authorKey != "" {
+		fmt.Fprintf(m.Stdout, "The author link opens the answers of your lessons and exercises. Open it once, and keep it from students:\n  %s/answers#key=%s\n",
+			o.address(site), o.authorKey)
 	}
 	if m.Listening != nil {
 		m.Listening(site.Addr(), adminAddr)

@@ -85,7 +85,8 @@ func TestATeachersExerciseIsGradedByItsOwnTargets(t *testing.T) {
 
 	p := openAt(t, address+"/design?exercise=quota#"+url.Values{"text": {generous}}.Encode(), desktop)
 	p.until("the title is text", panel+`?.querySelector('h2')?.textContent === 'Quotas <i>now</i>'`)
-	p.must("the brief and the discussion are the teacher's", panel+`.querySelector('em').textContent === '15' && `+panel+`.textContent.includes('Count.')`)
+	p.must("the brief is the teacher's", panel+`.querySelector('em').textContent === '15'`)
+	p.must("a link stands for the discussion", `!`+panel+`.textContent.includes('Count.') && !!`+panel+`.querySelector('a[href="/answers/quota"]')`)
 	p.must("no reference design is offered", `!`+panel+`.textContent.includes('Load this design')`)
 	p.click(panel + `.querySelector('.act button')`)
 	p.until("only the run with the budget fails", panel+`.querySelector('.status').textContent === '1 of 7 runs failed.'`)

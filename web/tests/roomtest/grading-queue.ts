@@ -50,7 +50,7 @@ Object.assign(globalThis, {
 const handed = (text: string, now = text): Submitted => ({ sha256: text, read: async () => ({ sha256: now, text: now }) });
 
 let changed = (): void => undefined;
-const queue = new GradingQueue({ id: "a", work: "lab/x", secret: "s", deletes: 0 }, () => changed());
+const queue = new GradingQueue({ id: "a", key: "k", work: "lab/x", secret: "s", deletes: 0 }, () => changed());
 
 /** Prints the texts that workers were given, and then some texts' statuses, once the queue has stopped or a condition holds. */
 async function print(texts: string[], reached = (): boolean => texts.every((text) => ["graded", "failed"].includes(queue.status(text).state))): Promise<void> {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"io/fs"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -21,9 +20,8 @@ type frontMatter struct {
 	Budget  lesson.Text            `yaml:"budget"`
 	Load    lesson.Text            `yaml:"load"`
 	Targets map[string]lesson.Text `yaml:"targets"`
+	Answers lesson.Text            `yaml:"answers"`
 }
-
-var discussionHeading = regexp.MustCompile(`^(?i:discussion) *(?::(.*))?$`)
 
 // readBrief reads exercise.md from the exercise's folder in files.
 func (e *Exercise) readBrief(files fs.FS) lesson.Problems {
@@ -45,14 +43,13 @@ func (e *Exercise) readBrief(files fs.FS) lesson.Problems {
 	if e.Variant != nil {
 		e.Variant.Name, e.Variant.Title, e.Variant.Summary, e.Variant.Keywords = e.ID, title, lesson.Plain(head.Summary.Source), nil
 	}
-	e.Base, e.Order, e.Attachments = head.Base.Source, head.Order, doc.Attachments
-	rest, discussion := labs.CutSections(doc.Blocks, discussionHeading)
-	for _, section := range discussion {
-		e.Discussion += section.HTML
+	public, err := lesson.AnswersArePublic(head.Answers)
+	if err != nil {
+		problems = append(problems, lesson.Problem{File: file, Line: head.Answers.Line, Text: err.Error()})
 	}
-	rest, e.Hints = labs.CutSections(rest, labs.HintHeading)
-	e.Brief = lesson.HTML(rest) + doc.Footnotes
-	return append(problems, labs.LinksToSolutions(files, file, e.Attachments)...)
+	e.Base, e.Order, e.PublicAnswers = head.Base.Source, head.Order, public
+	e.divide(doc)
+	return append(problems, labs.LinksToSolutions(files, file, doc.Attachments)...)
 }
 
 // readSpec sets Spec and Variant. It parses the spec after each setting, so that every wrong one is reported with its line in the file.

@@ -2,8 +2,8 @@
 //
 // An exercise is a folder:
 //
-//	exercise.md              YAML front matter (title, summary, order, base, budget, load, targets), then the brief; each "## Hint"
-//	                         section is a hint, and "## Discussion" is about the solution
+//	exercise.md              YAML front matter (title, summary, order, base, budget, load, targets, answers), then the brief; each
+//	                         "## Hint" section is a hint, and "## Discussion" is about the solution
 //	start.txt                the design that the canvas starts with; without it, the built-in exercise's
 //	solutions/reference.txt  a design that passes; never served
 package exercises
@@ -41,10 +41,15 @@ type Exercise struct {
 	Variant *exercise.Exercise // what Spec describes, with the teacher's name, title and summary
 	Order   int                // 0 if it is left out
 
-	Brief, Discussion string // safe HTML
-	Hints             []labs.Hint
-	Start             string
-	Attachments       []string // the images and files that exercise.md refers to, relative to its folder
+	Brief       string // safe HTML
+	Hints       []labs.Hint
+	Start       string
+	Attachments []string // the images and files that anyone may fetch, relative to its folder
+
+	// Unless PublicAnswers is set, the rest is only for a reader with a key.
+	PublicAnswers               bool
+	Discussion, DiscussionNotes string   // safe HTML: its text, and its footnotes
+	HeldAttachments             []string // the files that only the discussion refers to
 }
 
 var (

@@ -21,6 +21,12 @@ func (s Store) taught(r Request) loader {
 	}
 }
 
+// TaughtWork returns what the assignment assigns, if the request's key is its teacher's.
+func (s Store) TaughtWork(ctx context.Context, r Request) (string, error) {
+	a, err := s.taught(r)(ctx, r.ID)
+	return a.Work, err
+}
+
 // Roster lists the students and their receipts.
 func (s Store) Roster(ctx context.Context, r Request) (Roster, error) {
 	return view(ctx, s, r.ID, s.taught(r), s.roster)

@@ -10,7 +10,7 @@ import { InviteDialog } from "./invite-dialog";
 import { addressOf } from "../../clients/room-client/page-path";
 import { opened, type Venue } from "../../clients/room-client/passes";
 import { planRequest } from "./plan-request";
-import { handOn, prepared } from "../../clients/room-client/ready";
+import { handOn, pagePlan, prepared } from "../../clients/room-client/ready";
 import { chooseClass, chooseRoom } from "./room-choice";
 import { action, pageTitle } from "./title-row";
 
@@ -38,9 +38,13 @@ function offerClass(dialog: InviteDialog, open: (within?: Venue) => Promise<void
 
 /** linked: the ID of the class that the desk's link names. Back then returns to the desk. */
 export async function startClass(linked?: string): Promise<void> {
-  const ready = prepared(), part = ready.plan?.[ready.part ?? 0];
   // The second press of a double click must not open another room.
-  if (!part || document.querySelector(".ql-invite")) return;
+  if (!prepared().plan || document.querySelector(".ql-invite")) return;
+  const dialog = new InviteDialog(Words.startClass), { held } = pagePlan();
+  const ready = held ? await (await import("./held-plan")).withAnswers(held, prepared(), dialog) : prepared();
+  const part = ready.plan?.[ready.part ?? 0];
+  if (!part) return dialog.close();
+  dialog.wait();
   const open = async (within?: Venue): Promise<void> => {
     const engine = new Engine();
     const { request, place } = await planRequest(engine, part, ready).finally(() => engine.restart());
@@ -49,7 +53,6 @@ export async function startClass(linked?: string): Promise<void> {
     if (linked) location.replace(addressOf(request.page, code));
     else location.assign(addressOf(request.page, code));
   };
-  const dialog = new InviteDialog(Words.startClass);
   const classes = memberships("teacher").filter(({ id }) => !linked || id === linked);
   if (linked || classes.length > 0) await chooseClass(dialog, open, planTopic(), classes);
   else if (startButton()) offerClass(dialog, open);

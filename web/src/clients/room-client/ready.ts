@@ -81,9 +81,13 @@ export interface Version {
 const versions = new Map<string, Version>();
 const listeners = new Set<() => void>();
 
+/** The page's plan. held names the lesson whose answers it lacks (held-plan.ts). */
+export const pagePlan = (): Ready & { readonly held?: string } =>
+  JSON.parse(document.querySelector<HTMLElement>("[data-ready]")?.dataset["ready"] ?? "{}") as Ready;
+
 /** What the page has ready. */
 export function prepared(): Ready {
-  const { plan = [], part = 0 } = JSON.parse(document.querySelector<HTMLElement>("[data-ready]")?.dataset["ready"] ?? "{}") as Ready;
+  const { plan = [], part = 0 } = pagePlan();
   return plan.length ? readyAt(plan, part) : {};
 }
 

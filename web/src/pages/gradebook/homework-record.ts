@@ -176,7 +176,7 @@ export class HomeworkRecord {
       if (sha256 && (needed || this.#isOutdated(student))) counted.push({ sha256, background: !needed, read: () => read(this.key, id, !onTime) });
       if (onTime && late) others.push({ sha256: late.sha256, read: () => read(this.key, id, true) });
     }
-    this.#queue ??= new GradingQueue(this.roster, () => this.#touch());
+    this.#queue ??= new GradingQueue({ ...this.roster, key: this.key.key }, () => this.#touch());
     this.#queue.set([...counted, ...others]);
   }
 

@@ -21,9 +21,10 @@ import { loadGrader } from "./graders";
 import type { Grade, Grader, Material } from "./model";
 import { Turns } from "./turns";
 
-/** A roster has all of these. */
+/** A roster has all of these but the teacher's key. */
 export interface Assigned {
   readonly id: string;
+  readonly key: string;
   readonly work: string;
   readonly secret: string;
   /** When its grades leave the cache. */
@@ -73,15 +74,18 @@ const turns = new Turns(() => (warm ? poolSize() : 1));
 
 const messageOf = (e: unknown): string => (e instanceof Error ? e.message : (e as Partial<Refusal> | undefined)?.say ?? String(e));
 
-async function fetchMaterial(work: string): Promise<Material> {
-  const response = await fetch(`/assignments/material/${work.split("/").map(encodeURIComponent).join("/")}`, { cache: "no-cache" }).catch(() => undefined);
+/** Only with the key does the material of a teacher's own lesson have the correct answers. */
+async function fetchMaterial({ id, key, work }: Assigned): Promise<Material> {
+  const path = `/assignments/material/${work.split("/").map(encodeURIComponent).join("/")}`;
+  const response = await fetch(path, { method: "POST", body: JSON.stringify({ id, key }) }).catch(() => undefined);
   const material = response?.ok ? ((await response.json().catch(() => undefined)) as Material | undefined) : undefined;
   if (typeof material?.spec !== "string") throw new NotGraded(response?.status === 404 ? Words.materialGone : Words.noMaterial);
   return material;
 }
 
-async function prepare({ id, work, secret }: Assigned): Promise<Prepared> {
-  const [material, grader] = await Promise.all([fetchMaterial(work), loadGrader(work)]);
+async function prepare(assigned: Assigned): Promise<Prepared> {
+  const { id, work, secret } = assigned;
+  const [material, grader] = await Promise.all([fetchMaterial(assigned), loadGrader(work)]);
   if (!grader) throw new NotGraded(Words.unknownKind);
   // The two URLs have hashes that cover the graders' modules and scripts.
   const version = fingerprint(JSON.stringify([__BUILD__, __POOL_URL__, import.meta.url, work, secret, material.spec]));
