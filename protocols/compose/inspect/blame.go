@@ -13,8 +13,8 @@ import (
 // A Blame counts the requests that had one bad outcome in one box.
 type Blame struct {
 	Box string
-	// Kind is the name of a [Count], or "dropped" for a lost request of which no copy was discarded. That one's box is the last service in
-	// which it met a fault.
+	// Kind is the name of a [Count], or one of two for a lost request of which no copy was discarded. "displaced": the box has another
+	// request in its place. "dropped": the box is the last service in which something failed for it.
 	Kind  string
 	Count int
 }
@@ -43,13 +43,13 @@ func (j *Journal) Blame(k sim.EventID) (all []Blame, err error) {
 			}
 		}
 	}
-	dropped := judged.ops(droppedWrites)
+	dropped, displaced := judged.ops(droppedWrites), j.displacedIn(w)
 	for _, harm := range w.AllHarms() {
 		for _, h := range harm.Found {
 			switch harm.Kind {
 			case sim.LostWrites:
 				if !dropped[h.Op] {
-					count(j.whereLost(j.steps(h.Op, w.Count())))
+					count(j.whereLost(j.steps(h.Op, w.Count()), displaced[h.Op]))
 				}
 			case sim.StaleReads:
 				count(sourceOf(j.steps(h.Op, w.Count())), "stale")
@@ -76,16 +76,36 @@ func (j *Journal) Blame(k sim.EventID) (all []Blame, err error) {
 	return all, nil
 }
 
-func (j *Journal) whereLost(steps []Step) (box, kind string) {
+// whereLost is given the part that has another request in this one's place, or "".
+func (j *Journal) whereLost(steps []Step, displacedIn string) (box, kind string) {
 	for _, s := range slices.Backward(steps) {
 		switch service := j.plan.Service(s.Box); {
 		case service == nil && s.Tone == Harm:
 			return s.Box, "lost"
-		case service != nil && !service.Visitors && s.Tone == Fault && box == "":
+		case service != nil && !service.Visitors && s.Tone == Fault && box == "" && !strings.Contains(s.Text, queued):
 			box = s.Box
 		}
 	}
+	if displacedIn != "" {
+		return displacedIn, "displaced"
+	}
 	return box, "dropped"
+}
+
+// displacedIn gives, by lost request, the part in which the audit read another request's ID.
+func (j *Journal) displacedIn(w *sim.World) map[engine.OpID]string {
+	instead, all := map[engine.OpID]string{}, map[engine.OpID]string{}
+	for _, v := range auditVerdicts(w, func(v *machine.Verdict) bool { return v.Lost && machine.RequestOf(v.Instead) != 0 }) {
+		instead[v.Op] = v.Instead
+	}
+	for _, c := range slices.Concat(j.calls...) {
+		part := c.seat.Part
+		if other := instead[c.request]; other != "" && !c.filed && c.result != nil && !part.Kind.Fails(c.result) &&
+			slices.Contains(part.Kind.Read(c.result).Values, other) {
+			all[c.request] = part.Name
+		}
+	}
+	return all
 }
 
 // sourceOf returns the part that gave a read its value: the first to return the value that the visitor got, or else the last to respond.

@@ -110,6 +110,9 @@ func (f *follower) addText(e *entry, tone Tone, text string) {
 	f.steps = slices.Insert(f.steps, at, s)
 }
 
+// queued is a step that is a risk, and no failure.
+const queued = "queues it: all its threads are busy"
+
 func (f *follower) process(e *entry, r *machine.Report) {
 	switch r.Action {
 	case machine.Sent:
@@ -120,7 +123,7 @@ func (f *follower) process(e *entry, r *machine.Report) {
 	case machine.Consumed:
 		f.consumed(e, r.Step)
 	case machine.Queued:
-		f.add(e, Fault, "queues it: all its threads are busy")
+		f.add(e, Fault, queued)
 	case machine.Rejected:
 		f.add(e, Fault, "rejects it: its threads are busy and its queue is full")
 	case machine.Asked:

@@ -129,10 +129,12 @@ export function counted(name: string, n: number): string {
 }
 
 const places: Readonly<Record<string, string>> = {
-  lost: "lost here", dropped: "lost after a fault here", duplicated: "duplicated here", stale: "stale from here", applied: "failed, but took effect here", waiting: "waiting here",
+  lost: "lost here", dropped: "lost after a failure here", displaced: "lost to other requests here", duplicated: "duplicated here", stale: "stale from here",
+  applied: "failed, but took effect here", waiting: "waiting here",
   partial: "left behind here", "dropped-writes": "not stored here", "double-booked": "taken twice here", "empty-reads": "found nothing here",
 };
-export const blamed = (kind: string, n: number, provider: boolean): string => `${number(n)} ${provider && kind === "partial" ? "charged for nothing" : (places[kind] ?? kind)}`;
+export const blamed = (kind: string, n: number, provider: boolean): string =>
+  `${kind === "double-booked" ? many(n, "key") : number(n)} ${provider && kind === "partial" ? "charged for nothing" : (places[kind] ?? kind)}`;
 
 export const previous = (change: string, figures: string): string => `Previous run${change && `, ${change}`}: ${figures}`;
 export const setting = (name: string, value: string): string => (value ? `\`${name}=${value}\`` : `no ${name}`);
