@@ -4,10 +4,7 @@ import { pauseMs, type Draft } from "../../src/base/drafts/draft";
 import { Drafts } from "../../src/base/drafts/drafts";
 import { charactersMax, versionsMax } from "../../src/base/drafts/versions";
 import { Profile } from "../internal/profile";
-
-function same(what: string, got: unknown, want: unknown): void {
-  if (JSON.stringify(got) !== JSON.stringify(want)) throw new Error(`${what}: got ${JSON.stringify(got)}, want ${JSON.stringify(want)}`);
-}
+import { same } from "./same";
 
 const open = (profile: Profile, subject = "lab/x"): Draft => new Drafts(subject, profile.tab()).open();
 const earlier = (draft: Draft): string[] => draft.earlier.map(({ text }) => text);

@@ -7,7 +7,7 @@ import * as Say from "../words/versions";
 import { Words } from "../words/versions";
 import { Words as Shared } from "../words/drafts";
 import type { Draft } from "./draft";
-import { Drafts } from "./drafts";
+import { Drafts, mainId } from "./drafts";
 import { charactersMax, versionsMax, type Version } from "./versions";
 import type { VersionsHost } from "./versions-host";
 
@@ -66,7 +66,7 @@ class VersionsDialog {
     const text = this.#readable(entry?.text), differs = new Set(onlyIn(text, this.#readable(this.host.draft().current?.text)));
     this.#chosen = entry;
     this.#preview.hidden = this.#use.hidden = !entry;
-    this.#delete.hidden = !entry?.draft;
+    this.#delete.hidden = !entry?.draft || entry.draft.id === mainId;
     setText(this.#use, entry?.draft ? Words.openDraft : Words.restore);
     fill(this.#preview, ...text.split("\n").map((line) => (differs.has(line) ? h("mark", {}, `${line}\n`) : `${line}\n`)));
     this.#preview.scrollTop = (this.#preview.querySelector("mark")?.offsetTop ?? 0) - this.#preview.clientHeight / 4;
