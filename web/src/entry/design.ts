@@ -11,7 +11,7 @@ async function start(element: QuorumLab): Promise<void> {
   const exercise = new URLSearchParams(location.search).get("exercise");
   drawPalette();
   if (exercise !== null) Object.assign(part("page").dataset, { graded: "", sheet: "results" });
-  const host = await startCanvas(element, await startPlayer(element), exercise !== null);
+  const host = await startCanvas(element, await startPlayer(element), exercise ?? undefined);
   if (exercise === null) return;
   part("exercise").hidden = false;
   const panel = await import("../pages/exercise/exercise").catch(() => undefined);

@@ -9,14 +9,20 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/chromedp"
+
 	"quorumlab/protocols/compose/exercise"
 	"quorumlab/web/tests/internal/testkit"
 )
 
+func draftButton(name string) string {
+	return `[...document.querySelectorAll('#design-draft button')].find(b => named(b) === ` + text(name) + `)`
+}
+
 func TestANaiveDesignFailsItsRunOpensAndOneSettingPasses(t *testing.T) {
 	t.Parallel()
 	e := exercise.Find("checkout")
-	naive := strings.Replace(e.Reference(), "acks=all", "acks=1", 1)
+	naive := strings.NewReplacer("acks=all", "acks=1", ": the reference design", "").Replace(e.Reference())
 	submission, err := e.Submit(naive, exercise.DefaultSeed)
 	if err != nil {
 		t.Fatal(err)
@@ -44,17 +50,55 @@ func TestANaiveDesignFailsItsRunOpensAndOneSettingPasses(t *testing.T) {
 	p.selectInDesign("acks=1")
 	p.press("acks=all  ")
 	p.until("the results are out of date", in(".status")+`.textContent.startsWith('The design has changed')`)
-	p.must("nothing is passed yet", `!`+passed)
-	grade(p, "Passed")
+	grade(p, "This design passes")
+	p.must("a link's design is not the student's yet", `!`+passed)
+	p.click(draftButton("Make this my design"))
+	p.until("the pass is theirs", in(".status")+`.textContent.startsWith('Passed')`)
 	p.must("the phone's line knows of the pass", designLine+`.dataset.tone === 'passed'`)
 	p.must("the pass is saved", `!!`+passed)
 
 	p.click(in("> details[open] > button"))
 	p.until("the reference design is loaded", designText+` === `+text(e.Reference()))
+	p.dragBy(`#design-diagram [data-box=api]`, 0, 60)
+	p.until("a box has moved", designText+` !== `+text(e.Reference()))
 	grade(p, "The reference design passes")
 
 	list := p.beside("/interview", desktop)
 	list.until("the list marks the exercise", `document.querySelector('[data-exercise=checkout] [data-state=done]')`)
+}
+
+func TestAnExercisesDraftSurvivesALinkAReloadAndUndo(t *testing.T) {
+	t.Parallel()
+	const (
+		ready  = `document.querySelector('.ql-exercise-panel .act')`
+		noUndo = `document.getElementById('design-undo').ariaDisabled === 'true'`
+		bar    = `document.getElementById('design-draft').textContent`
+	)
+	start := exercise.Find("rate-limiter").Start()
+	p := figure(t, "/design?exercise=rate-limiter", paused(desktop))
+	moveABox := func() string {
+		before := get[string](p, designText)
+		p.dragBy(`#design-diagram [data-box=api]`, 0, 60)
+		p.until("a box has moved", designText+` !== `+text(before))
+		return get[string](p, designText)
+	}
+	p.until("the exercise starts, with nothing to undo", ready+` && `+designText+` === `+text(start)+` && `+noUndo)
+	first := moveABox()
+	p.do(chromedp.Reload())
+	p.until("it reopens, with nothing to undo", ready+` && `+designText+` === `+text(first)+` && `+noUndo)
+	mine := moveABox()
+	p.run(`location.hash = new URLSearchParams({text: ` + text(start+"# theirs\n") + `})`)
+	p.until("the link is a separate draft", bar+`.includes('came from a link') && `+noUndo)
+	theirs := moveABox()
+	p.do(chromedp.Reload())
+	p.until("a reload finds that draft", ready+` && `+designText+` === `+text(theirs)+` && `+bar+`.includes('came from a link')`)
+	p.click(draftButton("Open my design"))
+	p.until("the student's design is unchanged", designText+` === `+text(mine)+` && !`+bar+` && `+noUndo)
+	p.click(`document.getElementById('design-versions')`)
+	p.until("its versions are listed", `document.querySelector('.ql-versions .main')?.checkVisibility()`)
+	p.run(`Storage.prototype.setItem = () => { throw new Error('full') }`)
+	p.click(`document.querySelector('.ql-versions .main')`)
+	p.until("one is restored, and the page says that it can't save", designText+` === `+text(first)+` && `+bar+`.includes('Not saved')`)
 }
 
 func TestAnExerciseLeavesTheWayToConnectToTheLearner(t *testing.T) {

@@ -81,7 +81,7 @@ func TestAReaderBuildsTheCheckoutByKeyboard(t *testing.T) {
 	p.keyTo("New design")
 	p.until("the empty design has run", designReady+` && !document.querySelector('[data-box=log]')`)
 	p.must("no latency is measured without a success", `document.querySelector('#design-verdict .unmeasured[data-goal=p99]')`)
-	p.must("nothing is saved yet", `!Object.keys(localStorage).some(key => key.startsWith('ql-design/'))`)
+	p.must("nothing is saved yet", `!Object.keys(localStorage).some(key => key.startsWith('ql-draft:design#'))`)
 	p.must("the diagram has most of the screen", `document.getElementById('design-diagram').offsetHeight > innerHeight / 2`)
 	for _, step := range [][2]string{
 		{"service", "people send write requests to api"}, {"kafka", "api sends each request to log"},
@@ -118,7 +118,7 @@ func TestAReaderBuildsTheCheckoutByKeyboard(t *testing.T) {
 	p.until("and redone", designText+` === `+text(built))
 	p.do(chromedp.Reload())
 	p.until("the design survives a reload", designReady+` && `+designText+` === `+text(built))
-	p.must("it is saved once", `Object.keys(localStorage).filter(key => key.startsWith('ql-design/')).length === 1`)
+	p.must("it is saved once", `Object.keys(localStorage).filter(key => key.startsWith('ql-draft:design#')).length === 1`)
 }
 
 func TestTheCanvasAndItsTextFollowEachOther(t *testing.T) {

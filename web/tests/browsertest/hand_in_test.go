@@ -121,7 +121,7 @@ func TestADesignIsHandedInFromThePlainPageAndClearedForTheNextStudent(t *testing
 	p.handInPress("Hand in")
 	p.handInSays("You haven’t started")
 	p.run(`location.hash = new URLSearchParams({text: ` + text(changed) + `})`) // the open dialog keeps the keyboard from the editor
-	p.until("the warning has gone", `!`+handInDialog+`.querySelector('.caution')`)
+	p.handInSays("the open design, which came from a link")
 	p.handInAs("Ada")
 	p.handInSays(receiptCode(changed))
 	p.handInPress("Close")

@@ -20,6 +20,7 @@ export enum Words {
   canceled = "Grading was canceled.",
   changed = "The design has changed. Grade it again.",
   referencePassed = "The reference design passes. Now try one of your own.",
+  otherPassed = "This design passes. It counts once you make it your design.",
   runs = "Runs",
   open = "Open this run",
   hints = "Hints",
@@ -33,6 +34,15 @@ export enum Words {
   methodKept = "Your design and your progress are saved in this browser’s local storage, and never uploaded.",
   startOver = "Start over",
 }
+
+/** What Hand in says, by the origin of the open design. */
+export const handsIn = {
+  own: "You will hand in your design, as the canvas shows it.",
+  link: "You will hand in the open design, which came from a link. To hand in your own, choose “Open my design” first.",
+  file: "You will hand in the open design, which came from a file. To hand in your own, choose “Open my design” first.",
+  room: "You will hand in the room’s design, as the canvas shows it.",
+  reference: "You will hand in your own design, not the reference design that the canvas shows.",
+} as const;
 
 export const progress = (done: number, all: number): string => `${done} of ${all} runs finished…`;
 export const passed = (runs: number): string => `Passed: all ${runs} runs met their targets.`;

@@ -1,4 +1,4 @@
-// Errors in a design, and gestures. A gesture is one line that edits the text: see protocols/compose/edit.
+// A design's errors, title and gestures. A gesture is one line that edits the text: see protocols/compose/edit.
 
 /** The center of a box or a note, in the diagram's own pixels. */
 export interface Point {
@@ -23,3 +23,5 @@ export const withValue = (gesture: string, value: string): string => `${gesture}
 /** The gesture that places boxes and notes, by their names. */
 export const placing = (positions: Iterable<readonly [string, Point]>): string =>
   ["place", ...Array.from(positions, ([name, { x, y }]) => `${name}=${Math.round(x)},${Math.round(y)}`)].join(" ");
+
+export const titleOf = (text: string): string => /^# Title:(.*)$/m.exec(text)?.[1]?.trim() ?? "";

@@ -1,22 +1,12 @@
+import type { OpenDesign } from "./open-design";
+
 /** What the canvas offers to a panel that it hosts, such as an exercise. */
 export interface DesignHost {
-  /** Whether the page opened with a design in its URL or from a room. If it did, a panel should not replace that design unasked. */
-  readonly saved: boolean;
+  /** The design on the canvas. Its text may be half built, or have an error. */
+  readonly open: OpenDesign;
 
-  /** Whether the design has come from someone else in a room. If so, a panel must not save it over the reader's draft. */
-  borrowed(): boolean;
-
-  /** The scenario text of the design. It may be half built, or have an error. */
-  text(): string;
-
-  /** Replaces the design and runs it from 0 s. The reader can undo this. */
-  replace(text: string): void;
-
-  /** Resolves when the changes asked for so far are in the text. */
-  settled(): Promise<void>;
-
-  /** Calls `listener` after each change to the text, including `replace` and undo. Returns a function that unsubscribes. */
-  onChange(listener: (text: string) => void): () => void;
+  /** Makes an Earlier versions button for the open design. */
+  versionsButton(): HTMLButtonElement;
 
   /**
    * Shows another scenario in the player, such as a graded run that failed. The design stays as it is. The page shows `label` with a

@@ -18,9 +18,6 @@ const styles = new LazyStyles(css);
 /** The name under which progress is saved. server/internal/pages/interview.go has the same. */
 const storageKey = (name: string): string => `design/${name}`;
 
-/** The note that holds the learner's last design. */
-const draft = "design";
-
 const button = (label: string, click: () => void, look = ""): HTMLButtonElement => h("button", { type: "button", class: `ql-b ${look}`, click }, label);
 
 const allExercises = (): HTMLElement => h("a", { href: "/interview#design-exercises" }, Words.all);
@@ -35,31 +32,28 @@ class Panel {
   readonly #brief = h("details", { open: true });
   readonly #reference = h("details");
   #grading: AbortController | undefined;
-  /** The design that the results are about, and the status that goes with them. */
-  #graded: { text: string; verdict: string; tone: string; grade?: "passed" | "failed" } | undefined;
+  /** The design that the results are about. failure: what the status says, unless it has passed. */
+  #graded: { text: string; runs: number; failure?: string | undefined; grade?: "passed" | "failed" } | undefined;
 
   constructor(private readonly element: HTMLElement, private readonly name: string, private readonly exercise: Content, private readonly host: DesignHost) {
     this.#notes = new Notes(storageKey(name));
   }
 
-  start(): void {
-    const { host, exercise } = this;
+  async start(): Promise<void> {
+    const { open } = this.host, { start, reference } = this.exercise;
+    await open.begin(start, reference);
     this.#draw();
-    if (!host.saved) host.replace(this.#notes.get(draft) ?? exercise.start);
-    host.onChange((text) => {
-      if (text !== exercise.reference && !host.borrowed()) this.#notes.set(draft, text);
-      this.#showVerdict();
-    });
-    void host.settled().then(() => offerHandIn(designWork(this.name, exercise.start, host, { get: () => this.#notes.get(draft), set: (text) => this.#notes.set(draft, text) })));
+    open.listeners.add(() => this.#showVerdict());
+    offerHandIn(designWork(this.name, start, open));
   }
 
   #draw(): void {
-    const { title, brief, targets, discussion, start, reference } = this.exercise;
+    const { title, brief, targets, discussion, start, reference } = this.exercise, { open } = this.host;
     fill(this.#brief, h("summary", {}, Words.brief), ...brief);
     // The discussion gives the answer away too.
     const assigned = assignmentId() !== undefined, offersAnswer = !assigned && discussion.length > 0;
     fill(this.#reference, h("summary", {}, reference ? Words.reference : Words.discussion), ...discussion,
-      reference !== undefined && button(Words.loadReference, () => this.host.replace(reference)));
+      reference !== undefined && button(Words.loadReference, () => void open.openText(reference, "reference")));
     fill(this.#targets, ...targetRows(targets, undefined));
     setText(this.#status, progress(storageKey(this.name)).done ? Words.passedBefore : Words.ready);
     fill(this.element, h("section", { class: "ql-exercise-panel", "aria-label": title },
@@ -71,9 +65,15 @@ class Panel {
       this.#adjustments,
       this.#hints(),
       offersAnswer && this.#reference,
-      h("details", {}, h("summary", {}, Words.method), prose("p", Words.methodFixed), prose("p", Words.methodFaults), !assigned && prose("p", Words.methodKept),
-        button(Words.startOver, () => this.host.replace(start))),
+      h("details", {}, h("summary", {}, Words.method), prose("p", Words.methodFixed), prose("p", Words.methodFaults), !assigned && prose("p", Words.methodKept)),
+      h("div", { class: "drafts" }, this.host.versionsButton(), button(Words.startOver, () => void this.#startOver(start))),
     ));
+  }
+
+  async #startOver(start: string): Promise<void> {
+    const { open } = this.host;
+    if (open.source && open.source !== "room") await open.openOwn();
+    await open.replace(start);
   }
 
   /** Reveals one hint at a time. */
@@ -89,7 +89,10 @@ class Panel {
   }
 
   async #grade(): Promise<void> {
-    const text = this.host.text(), grading = (this.#grading = new AbortController());
+    const { open } = this.host, grading = (this.#grading = new AbortController());
+    await open.settled();
+    const { text, own } = open;
+    open.draft.checkpoint();
     this.#graded = undefined;
     // The results need the brief's room.
     this.#brief.open = false;
@@ -99,16 +102,15 @@ class Panel {
     this.#say(Words.starting);
     try {
       const { runs } = await grade(this.name, text, (g) => this.#grading === grading && this.#show(g), grading.signal, { spec: this.exercise.spec });
-      const failed = runs.filter((r) => !r.result?.passed).length, own = text !== this.exercise.reference;
-      this.#graded = { text, verdict: failed ? Say.failed(failed, runs.length) : own ? Say.passed(runs.length) : Words.referencePassed, tone: failed ? "missed" : "met",
-        grade: failed ? "failed" : "passed" };
+      const failed = runs.filter((r) => !r.result?.passed).length;
+      this.#graded = { text, runs: runs.length, failure: failed ? Say.failed(failed, runs.length) : undefined, grade: failed ? "failed" : "passed" };
       if (!failed) this.#reference.open = true;
       if (!failed && own) this.#notes.done();
     } catch (e) {
       const { message, refused, line = 0 } = e as Error & { refused?: boolean; line?: number };
       this.#show(undefined);
       if (grading.signal.aborted) this.#say(Words.canceled);
-      else this.#graded = { text, verdict: refused ? Say.ungradable(line, message) : Say.broken(message), tone: "missed" };
+      else this.#graded = { text, runs: 0, failure: refused ? Say.ungradable(line, message) : Say.broken(message) };
       grading.abort();
     }
     this.#grading = undefined;
@@ -132,10 +134,16 @@ class Panel {
 
   #showVerdict(): void {
     if (!this.#graded) return;
-    const { text, verdict, tone, grade: outcome } = this.#graded;
-    this.host.setGrade(text === this.host.text() ? outcome : undefined);
-    if (text === this.host.text()) this.#say(verdict, tone);
-    else this.#say(Words.changed);
+    const { text, runs, failure, grade: outcome } = this.#graded, { open } = this.host;
+    this.host.setGrade(text === open.text ? outcome : undefined);
+    if (text !== open.text) this.#say(Words.changed);
+    else if (failure) this.#say(failure, "missed");
+    else if (!open.own) this.#say(open.fromReference ? Words.referencePassed : Words.otherPassed, "met");
+    else {
+      this.#say(Say.passed(runs), "met");
+      // The student may have made the design theirs after its grade.
+      this.#notes.done();
+    }
   }
 
   #say(text: string, tone = ""): void {
@@ -144,13 +152,13 @@ class Panel {
   }
 }
 
-/** Shows an exercise in an element. Unless the page's URL has a design, the learner's last one or the starting text replaces the host's. */
+/** Shows an exercise in an element. A student without a design gets its starting text. */
 export async function mount(element: HTMLElement, name: string, host: DesignHost): Promise<void> {
   styles.on(element);
   const notice = (...nodes: (Node | string | false)[]): void => fill(element, h("section", { class: "ql-exercise-panel" }, ...nodes));
   notice(h("p", { role: "status" }, Words.loading));
   try {
-    new Panel(element, name, await content(name), host).start();
+    await new Panel(element, name, await content(name), host).start();
   } catch (e) {
     const { message, refused } = e as Error & { refused?: boolean };
     notice(h("p", { class: "fault", role: "alert" }, Say.unavailable(message)), refused ? allExercises() : button(Words.tryAgain, () => void mount(element, name, host)));

@@ -1,24 +1,19 @@
-// A design exercise as work to hand in.
+// A design exercise as work to hand in. The submission is the open design, except that the reference never stands in for the student's.
 
+import { h } from "../../base/dom/dom";
+import { handsIn } from "../../base/words/exercise";
 import type { Work } from "../assignments/student/work";
-import type { DesignHost } from "../design/host";
+import type { OpenDesign } from "../design/open-design";
 
-/** The learner's design in the browser's storage. */
-interface Draft {
-  get(): string | undefined;
-  set(text: string | undefined): void;
+export function designWork(name: string, start: string, open: OpenDesign): Work {
+  const text = (): string => (open.source === "reference" ? open.ownText : open.text);
+  return {
+    name: `design/${name}`,
+    text,
+    untouched: () => text() === start,
+    borrowed: () => open.source === "room" || text() !== open.ownText,
+    review: () => h("p", {}, handsIn[open.source ?? "own"]),
+    load: (next) => open.openOwn(next),
+    onChange: (listener) => void open.listeners.add(listener),
+  };
 }
-
-export const designWork = (name: string, start: string, host: DesignHost, draft: Draft): Work => ({
-  name: `design/${name}`,
-  text: () => host.text(),
-  untouched: () => host.text() === start,
-  // A design from a link becomes the learner's draft only when they change it.
-  borrowed: () => host.borrowed() || host.text() !== (draft.get() ?? start),
-  load(text) {
-    if (!host.borrowed()) draft.set(text);
-    host.replace(text);
-    return host.settled();
-  },
-  onChange: (listener) => void host.onChange(listener),
-});

@@ -1,20 +1,21 @@
 // Keeps the design in the URL's fragment, as plain text, so that it survives a reload even if it has an error or can't be saved.
 
+import type { Address } from "../open-design";
+
 const prefix = "#text=";
 
-/** The design in the page's URL, if it has one. */
-export function linkedText(): string | undefined {
-  return location.hash.startsWith(prefix) ? (new URLSearchParams(location.hash.slice(1)).get("text") ?? undefined) : undefined;
+/** The draft's ID is in the entry of the history, and not in the URL, since it means nothing in another browser. */
+export function readAddress(): Address {
+  const { design, unsavedAt } = (history.state ?? {}) as { design?: unknown; unsavedAt?: unknown };
+  return {
+    text: location.hash.startsWith(prefix) ? (new URLSearchParams(location.hash.slice(1)).get("text") ?? undefined) : undefined,
+    id: typeof design === "string" ? design : undefined,
+    unsavedAt: typeof unsavedAt === "number" ? unsavedAt : undefined,
+  };
 }
 
 /** Whether the URL is a link to a moment, which the player opens by itself. */
 export const linksToMoment = (): boolean => /^#\d+\./.test(location.hash);
-
-/** The saved design that this entry of the history shows. It is not in the URL, since it means nothing in another browser. */
-export function addressedId(): string | undefined {
-  const id = (history.state as { design?: unknown } | null)?.design;
-  return typeof id === "string" ? id : undefined;
-}
 
 /** A link that opens a design, outside any room or assignment. */
 export function linkTo(text: string, exercise: string | null): string {
@@ -24,13 +25,15 @@ export function linkTo(text: string, exercise: string | null): string {
   return url.href;
 }
 
-export function setAddress(shown: { text: string; id: string | undefined } | { example: string }): void {
+/** example: the design is that example, unchanged, so its name is enough. */
+export function setAddress({ text, id, unsavedAt }: Address, example: string | undefined): void {
   const url = new URL(location.href);
-  url.hash = "text" in shown ? new URLSearchParams({ text: shown.text }).toString() : "";
-  if ("text" in shown) url.searchParams.delete("from");
-  else url.searchParams.set("from", shown.example);
+  url.hash = text === undefined || example ? "" : new URLSearchParams({ text }).toString();
+  if (example) url.searchParams.set("from", example);
+  else url.searchParams.delete("from");
   try {
-    history.replaceState({ design: "id" in shown ? shown.id : undefined }, "", url);
+    // The entry may also hold the key of a student's private link.
+    history.replaceState({ ...(history.state as object | null), design: id, unsavedAt }, "", url);
   } catch {
     // Safari limits how often a page may do this. The next change sets it again.
   }

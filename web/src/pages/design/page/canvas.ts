@@ -9,6 +9,7 @@ import { part } from "../dom";
 import type { DesignHost } from "../host";
 import { mountInspector } from "../inspector/inspector";
 import { mountDesignsMenu } from "./designs-menu";
+import { designVersions, mountDraftBar } from "./draft-bar";
 import { mountExamples } from "./examples";
 import { mountHistory } from "./history";
 import { Library } from "./library";
@@ -27,7 +28,8 @@ import type { Selection, Workspace } from "../workspace";
 /** styles/design/page.css has the same width. */
 const narrowWindow = matchMedia("(max-width: 899px)");
 
-export async function startCanvas(element: QuorumLab, figure: Figure, graded: boolean): Promise<DesignHost> {
+export async function startCanvas(element: QuorumLab, figure: Figure, exercise: string | undefined): Promise<DesignHost> {
+  const graded = exercise !== undefined;
   const design = new Design(figure.engine), runs = new Runs(element, figure, design), verdicts = new Verdicts(figure.engine, design, runs, graded);
   const narrow = signal(narrowWindow.matches), selection = signal<Selection | undefined>(undefined);
   narrowWindow.addEventListener("change", () => (narrow.value = narrowWindow.matches));
@@ -48,20 +50,24 @@ export async function startCanvas(element: QuorumLab, figure: Figure, graded: bo
   mountTimeline(part("timeline"), workspace);
   mountVerdict(part("verdict"), workspace, verdicts, diagram);
   mountInspector(part("inspector"), workspace, diagram);
-  const text = new TextView(workspace), sheets = new Sheets(workspace, diagram), library = new Library(workspace, runs);
+  const library: Library = new Library(workspace, runs, exercise, () => text.commit()), { open } = library;
+  const text = new TextView(workspace, (typed) => open.typed(typed)), sheets = new Sheets(workspace, diagram);
   text.view.subscribe(() => void requestAnimationFrame(() => diagram.fit()));
   mountExamples(workspace, library);
 
-  const linked = await library.start();
+  await library.start();
   part("loading").remove();
   text.restart();
-  library.onOpen = () => {
+  open.listeners.add((change) => {
+    if (change !== "switched") return;
+    selection.value = undefined;
     text.restart();
     runs.restart();
     diagram.fit();
-  };
+  });
   mountHistory(design);
   mountDesignsMenu(workspace, library);
+  mountDraftBar(workspace, library, () => runs.inRoom);
   mountShareMenu(workspace, library);
   mountPalette((gesture, at) => {
     sheets.open.value = "";
@@ -70,15 +76,8 @@ export async function startCanvas(element: QuorumLab, figure: Figure, graded: bo
   });
   runs.start(workspace, text, library.example.peek() !== undefined);
   return {
-    saved: linked,
-    borrowed: () => runs.borrowed,
-    text: () => design.text.peek(),
-    replace: (next) => void design.replace(next),
-    settled: () => design.settled(),
-    onChange: (listener) => {
-      design.listeners.add(listener);
-      return () => void design.listeners.delete(listener);
-    },
+    open,
+    versionsButton: () => designVersions(workspace, library),
     preview: (scenario, label) => {
       sheets.open.value = "";
       if (text.view.peek() === "text") text.view.value = "diagram";

@@ -1,16 +1,17 @@
-// The design's name and saved status in the top bar, the menu under it, and files that are dropped on the page.
+// The design's name in the top bar, the menu under it, and files that are dropped on the page.
 
 import { effect } from "@preact/signals-core";
 import { fill, h, setText } from "../../../base/dom/dom";
+import type { Draft } from "../../../base/drafts/draft";
 import * as Say from "../../../base/words/design-page";
 import { Words } from "../../../base/words/design-page";
-import { withValue } from "../description";
+import { titleOf, withValue } from "../description";
 import { roleIcon } from "../diagram/icons";
 import { part } from "../dom";
 import type { Workspace } from "../workspace";
+import { designVersions } from "./draft-bar";
 import { nameOf, type Library } from "./library";
 import { closeMenus, entry } from "./menu";
-import { titleOf, type Saved } from "./store";
 
 function renaming(workspace: Workspace): HTMLElement {
   const title = titleOf(workspace.design.text.peek());
@@ -23,11 +24,14 @@ function renaming(workspace: Workspace): HTMLElement {
   return h("form", { class: "row", submit }, field, h("button", { class: "ql-b" }, Words.rename));
 }
 
-function savedRow({ id, text, at }: Saved, library: Library): HTMLElement {
+function savedRow(draft: Draft, library: Library): HTMLElement | undefined {
+  const { current } = draft;
+  if (!current) return undefined;
+  const { text, at } = current;
   const when = new Date(at).toLocaleString(document.documentElement.lang, { month: "short", day: "numeric", hour: "numeric", minute: "2-digit" });
-  return h("li", { "aria-current": id === library.saved.peek()?.id && "true" },
-    entry(h("span", {}, nameOf(text), " ", h("small", {}, when)), () => library.openSaved(id)),
-    entry(roleIcon("remove"), () => library.remove(id), { "aria-label": Say.deleteNamed(nameOf(text)), title: Words.remove }));
+  return h("li", { "aria-current": draft.id === library.open.draft.id && "true" },
+    entry(h("span", {}, nameOf(text), " ", h("small", {}, when)), () => library.openSaved(draft)),
+    entry(roleIcon("remove"), () => library.remove(draft), { "aria-label": Say.deleteNamed(nameOf(text)), title: Words.remove }));
 }
 
 function acceptDrops(library: Library): void {
@@ -44,7 +48,7 @@ function acceptDrops(library: Library): void {
 }
 
 export function mountDesignsMenu(workspace: Workspace, library: Library): void {
-  const pageTitle = document.title, name = part("name").querySelector("b"), status = part("saved");
+  const pageTitle = document.title, name = part("name").querySelector("b");
   const picker = h("input", { type: "file", id: "design-file", hidden: true, change: () => {
     const file = picker.files?.[0];
     if (file) void library.openFile(file).then(() => (picker.value = ""));
@@ -55,19 +59,19 @@ export function mountDesignsMenu(workspace: Workspace, library: Library): void {
     const title = nameOf(workspace.design.text.value);
     if (name) setText(name, title);
     if (!workspace.graded) document.title = `${title} · ${pageTitle}`;
-    setText(status, Words[library.status.value]);
-    status.dataset["status"] = library.status.value;
   });
   // Other tabs change the list too, so it is read each time.
   const draw = (): void => {
-    const all = library.store.list();
+    const all = library.open.saved.drafts.list(), versions = designVersions(workspace, library, "entry");
+    versions.addEventListener("click", closeMenus);
     fill(part("library"), renaming(workspace),
       entry(Words.newDesign, () => library.create()),
-      entry(library.saved.peek() ? Words.duplicate : Words.saveCopy, () => library.duplicate()),
+      entry(!workspace.graded && library.open.draft.current ? Words.duplicate : Words.saveCopy, () => library.duplicate()),
+      versions,
       entry(Words.openFile, () => picker.click()),
       entry(Words.download, () => library.download()),
       h("p", { class: "heading" }, Words.myDesigns),
-      all.length ? h("ul", {}, ...all.map((saved) => savedRow(saved, library))) : h("p", { class: "empty" }, Words.noDesigns));
+      all.length ? h("ul", {}, ...all.map((draft) => savedRow(draft, library))) : h("p", { class: "empty" }, Words.noDesigns));
   };
   part("name").addEventListener("click", draw);
   part("new").addEventListener("click", () => void library.create());

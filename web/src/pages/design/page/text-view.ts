@@ -23,7 +23,8 @@ export class TextView implements Typing {
   /** What the editor shows, or will show. */
   #text = "";
 
-  constructor(private readonly workspace: Workspace) {
+  /** onType: called at each keystroke. */
+  constructor(private readonly workspace: Workspace, private readonly onType: (text: string) => void) {
     const { design, selection } = workspace, switches = [...document.querySelectorAll<HTMLElement>(".ql-design-bar [data-shows]")];
     for (const button of switches) button.addEventListener("click", () => (closeMenus(), (this.view.value = button.dataset["shows"] ?? "")));
     part("editor").addEventListener("focusout", () => this.commit());
@@ -104,5 +105,6 @@ export class TextView implements Typing {
     this.#text = text;
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => this.commit(), typingDelayMs);
+    this.onType(text);
   }
 }

@@ -36,8 +36,6 @@ export class Runs implements Playback {
   readonly previewed = signal<string | undefined>(undefined);
   readonly trial = signal<Trial | undefined>(undefined);
   readonly previewLength = signal(0);
-  /** Whether the design has come from someone else in a room. */
-  borrowed = false;
 
   readonly #shared: SharedText;
   readonly #overlay: Overlay;
@@ -88,7 +86,7 @@ export class Runs implements Playback {
   /** Call this once the design has its first text. plays: the run starts playing as soon as it can. */
   start(workspace: Workspace, typing: Typing, plays: boolean): void {
     const { design, figure } = this;
-    [this.#workspace, this.#typing, this.borrowed] = [workspace, typing, this.inRoom];
+    [this.#workspace, this.#typing] = [workspace, typing];
     design.listeners.add((_, received) => this.#changed(received));
     // The player's text lacks the moves since its run began.
     figure.beforeInvite = figure.beforeLink = () => (this.inRoom || this.opened === design.text.peek() ? this.#previous : this.#run());
@@ -198,7 +196,6 @@ export class Runs implements Playback {
 
   /** Shows the room's text, which the player already runs. */
   #take(text: string): string {
-    this.borrowed ||= text !== this.design.text.peek();
     const { design, figure } = this, t = this.t.peek(), paused = !this.playing.peek(), run = design.description.peek()?.run;
     void design.receive(this.#shown(text)).then(() => {
       // Someone else's move doesn't interrupt a reader who is looking back.
