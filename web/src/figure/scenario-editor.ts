@@ -2,14 +2,17 @@
 
 import { recordingMax, scenarioTextMax } from "../base/bridge/text-limits";
 import { fill, h, newId, setText } from "../base/dom/dom";
+import { versionsButton } from "../base/drafts/versions-button";
 import { icon } from "../drawing/draw/index";
 import { Refused } from "../model/engine/failures";
 import { isRecording } from "../model/engine/program";
+import { Words as Shared } from "../base/words/drafts";
 import { number } from "../base/words/numbers";
 import { Words } from "../base/words/texts";
 import * as Say from "../base/words/texts";
 import { excerptOf, isLong } from "./excerpt";
 import { highlight } from "./highlight";
+import type { ScenarioDraft } from "./scenario-draft";
 
 /** The text is checked after this long without typing, in ms. */
 const debounceMs = 250;
@@ -29,9 +32,13 @@ export class ScenarioEditor {
   readonly #file = h("input", { type: "file", accept: ".txt,.py,.star,text/plain", hidden: true, "aria-label": Words.scenarioFile });
   readonly #status = h("span", { class: "small dim", role: "status" });
   /** Visible only while the text has been edited. */
-  readonly #undo = h("button", { type: "button", class: "ql-b quiet", hidden: true, click: () => this.#restore() }, icon("restart"), Words.undoMyEdits);
+  readonly #undo = h("button", { type: "button", class: "ql-b quiet", hidden: true, click: () => this.#restore(this.#originalText) }, icon("restart"), Words.undoMyEdits);
   readonly #applyLabel = h("span");
   readonly #excerptNote = h("p", { class: "small dim", hidden: true });
+  readonly #offer = h("p", { class: "offer small", hidden: true }, h("span", {}, Words.draftOffered),
+    h("button", { type: "button", class: "ql-b", click: () => this.#restore(this.kept.offered(this.#value)) }, Words.showDraft));
+  readonly #unsaved = h("p", { class: "unsaved small", role: "alert" });
+  #unfollow: (() => void) | undefined;
   /** A text that is too long for the textarea, which then has a read-only excerpt. */
   #long: string | undefined;
   /** How many lines come before the textarea's first. */
@@ -42,9 +49,12 @@ export class ScenarioEditor {
   /** The text as last supplied by the figure. It is used to detect the user's edits, which are never overwritten. */
   #originalText = "";
 
-  constructor(private readonly host: EditorHost) {
+  constructor(private readonly host: EditorHost, private readonly kept: ScenarioDraft) {
     const close = h("button", { type: "button", class: "ql-b quiet", "aria-label": Words.close, click: () => this.close() }, icon("close"));
-    this.#text.addEventListener("input", () => this.#onInput());
+    this.#text.addEventListener("input", () => {
+      kept.save(this.#value, this.#originalText);
+      this.#onInput();
+    });
     this.element.addEventListener("paste", (e) => this.#onPaste(e));
     this.#file.addEventListener("change", () => void this.#onFileChosen());
     this.element.addEventListener("dragover", (e) => e.preventDefault());
@@ -63,8 +73,10 @@ export class ScenarioEditor {
     });
     this.element.append(
       h("h2", { class: "ql-h" }, h("span", {}, Words.scenario), h("small", { class: "wide" }, Words.drawerHelp), close),
+      this.#offer,
       h("div", { class: "editor" }, this.#highlighted, this.#text),
       this.#excerptNote,
+      this.#unsaved,
       this.#error,
       h(
         "div",
@@ -74,6 +86,7 @@ export class ScenarioEditor {
         h("button", { type: "button", class: "ql-b", click: () => void this.#copy() }, icon("copy"), Words.copy),
         // Without the Clipboard API, the user can still paste with the keyboard.
         "clipboard" in navigator ? h("button", { type: "button", class: "ql-b", click: () => void this.#paste() }, icon("paste"), Words.paste) : null,
+        versionsButton({ draft: () => kept.draft, restore: (text) => this.#restore(text) }),
         this.#undo,
         this.#file,
         this.#status,
@@ -96,6 +109,8 @@ export class ScenarioEditor {
 
   show(text: string, returnFocus: HTMLElement | undefined, problem?: Refused): void {
     this.#returnFocus = returnFocus;
+    this.#unfollow ??= this.kept.draft.follow(() => this.#follow());
+    this.#value = this.kept.followed(this.#value, this.#originalText);
     if (!this.#value || this.#value === this.#originalText) this.#value = text;
     this.#originalText = text;
     this.element.hidden = false;
@@ -114,16 +129,25 @@ export class ScenarioEditor {
   /** Keeps the text in sync with the run, unless the user has edited it. */
   keep(text: string): void {
     if (!this.open || text === this.#originalText) return;
-    if (this.#value === this.#originalText) {
-      this.#value = text;
-      this.#highlight();
-    }
+    if (this.#value === this.#originalText) this.#value = text;
     this.#originalText = text;
+    this.#highlight();
+  }
+
+  #follow(): void {
+    const text = this.kept.followed(this.#value, this.#originalText);
+    if (text !== this.#value) {
+      this.#value = text;
+      setText(this.#status, Shared.fromOtherTab);
+    }
+    this.#onInput();
   }
 
   close(): void {
     if (!this.open) return;
     this.element.hidden = true;
+    this.#unfollow?.();
+    this.#unfollow = undefined;
     this.#returnFocus?.focus({ preventScroll: true });
   }
 
@@ -140,6 +164,7 @@ export class ScenarioEditor {
   }
 
   async #apply(): Promise<void> {
+    this.kept.draft.checkpoint();
     setText(this.#status, Words.theEngineReadsIt);
     const problem = await this.host.apply(this.#value);
     setText(this.#status, "");
@@ -191,13 +216,14 @@ export class ScenarioEditor {
     this.#text.focus();
   }
 
-  #restore(): void {
-    this.#setText(this.#originalText);
+  #restore(text: string | undefined): void {
+    if (text !== undefined) this.#setText(text);
     this.#text.focus();
   }
 
   #setText(text: string): void {
     this.#value = text;
+    this.kept.save(this.#value, this.#originalText, true);
     this.#text.setSelectionRange(0, 0);
     this.#text.scrollTo(0, 0);
     this.#onInput();
@@ -237,8 +263,15 @@ export class ScenarioEditor {
   #highlight(): void {
     this.#undo.hidden = this.#value === this.#originalText;
     setText(this.#applyLabel, isRecording(this.#value) ? Words.openRecording : Words.runFromStart);
+    this.#showDraft();
     this.#showExcerpt();
     fill(this.#highlighted, ...highlight(this.#text.value, this.#errorLine - this.#skipped));
+  }
+
+  #showDraft(): void {
+    const why = this.kept.unsaved(this.#value, this.#originalText);
+    this.#offer.hidden = this.kept.offered(this.#value) === undefined;
+    setText(this.#unsaved, why === "refused" ? Shared.notSaved : why ? Words.noScenario : "");
   }
 
   #showExcerpt(): void {

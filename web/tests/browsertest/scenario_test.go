@@ -106,6 +106,12 @@ func TestTheReadersOwnEditsAreKeptUntilTheyAreUndone(t *testing.T) {
 	p.run(`$('textarea').value = 'cluster mutex nodes=2\n'; $('textarea').dispatchEvent(new InputEvent('input'))`)
 	p.run(`$('.ql-drawer:has(textarea) [aria-label=Close]').click(); await lab.openScenario()`)
 	p.must("the edit is there still", `$('textarea').value === 'cluster mutex nodes=2\n'`)
+	p = p.beside("/play/mutex/contention", desktop)
+	p.until("another tab runs the page's scenario", `lab.figure?.player`)
+	p.run(`await lab.openScenario()`)
+	p.must("its editor has the run's text", `!$('textarea').value.includes('nodes=2')`)
+	p.click(`button('Show my edit')`)
+	p.until("and offers the edit", `$('textarea').value === 'cluster mutex nodes=2\n'`)
 	p.click(`button('Undo my edits')`)
 	p.until("what was done is back", `$('textarea').value.includes('cluster mutex') && !$('textarea').value.includes('nodes=2') && !button('Undo my edits')`)
 }

@@ -7,6 +7,7 @@ import { LazyStyles } from "../../base/dom/lazy-styles";
 import { Against } from "../../features/compare/two-runs";
 import { Compare } from "../../features/compare/two-branches";
 import type { Overlays } from "../../figure/features";
+import { ScenarioDraft } from "../../figure/scenario-draft";
 import { ScenarioEditor } from "../../figure/scenario-editor";
 import type { Ref } from "../../model/view/scene";
 import { Refused } from "../../model/engine/failures";
@@ -155,9 +156,10 @@ export class FigureOverlays implements Overlays {
     else this.#search.show();
   }
 
-  /** Closes the search panel and terminates its workers. */
+  /** Closes the search panel and terminates its workers, and closes the editor, which listens to other tabs. */
   dispose(): void {
     this.#search?.leave();
+    this.#editor?.close();
   }
 
   help(): void {
@@ -169,7 +171,8 @@ export class FigureOverlays implements Overlays {
 
   edit(text: string, returnFocus: HTMLElement | undefined, problem?: Refused): void {
     const { host } = this;
-    this.#editor ??= this.#addOverlay(new ScenarioEditor({ check: (t) => check(host.engine, t, host.opener.module), apply: (t) => host.opener.reopen(t) }));
+    this.#editor ??= this.#addOverlay(new ScenarioEditor(
+      { check: (t) => check(host.engine, t, host.opener.module), apply: (t) => host.opener.reopen(t) }, new ScenarioDraft(host.options)));
     this.#editor.show(text, returnFocus, problem);
   }
 
