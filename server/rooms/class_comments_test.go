@@ -1,6 +1,7 @@
 package rooms
 
 import (
+	"context"
 	"fmt"
 	"testing"
 	"time"
@@ -80,6 +81,31 @@ func TestACommentStaysWithItsSubmission(t *testing.T) {
 	wantJSON(t, "his submissions", own.Submissions, jsonOf([]classes.Submission{
 		{SHA256: sha("three"), Attempt: 3, At: own.OnTime}, {SHA256: sha("four"), Attempt: 4, At: own.Late, Late: true},
 	}))
+}
+
+func TestACommentStoredWithoutItsSubmissionFindsIt(t *testing.T) {
+	t.Parallel()
+	c := open(t, nil).newClass()
+	id, ana, ben := c.assign(), c.join("Ana"), c.join("Ben")
+	store := func(d device, format string, v ...any) {
+		documents, owner := c.h.journal.Coursework(), classes.Owner(c.ID)
+		err := documents.Update(t.Context(), owner, func(ctx context.Context) error {
+			return documents.Put(ctx, owner, "grade."+d.row+"."+id, fmt.Appendf(nil, format, v...))
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	store(ana, `{"comment":"Unreleased","commented":%d}`, c.work("hand-in", id, ana, "one").Receipt.At)
+	store(ben, `{"comment":"Start","commented":1,"released":{"sha256":"","points":0,"of":8,"at":2,"comment":"Start"}}`)
+	wantJSON(t, "Ben's stored grade", c.grade(ben), `{"sha256":"","points":0,"of":8,"at":2,"comment":"Start","withheld":true}`)
+	c.until("the clock has moved on", func() bool { return time.Now().UnixMilli() > c.own(ana).OnTime })
+	for _, d := range []device{ana, ben} {
+		c.work("hand-in", id, d, "two")
+		c.release(id, d, classes.Score{SHA256: sha("two"), Points: 8, Of: 8})
+	}
+	wantJSON(t, "what Ana sees", []any{c.grade(ana).Comment, byAttempt(c.own(ana).Comments)}, `["",["1 Unreleased"]]`)
+	wantJSON(t, "what Ben sees", []any{c.grade(ben).Comment, byAttempt(c.own(ben).Comments)}, `["",["0 Start"]]`)
 }
 
 func TestUndoingAMergeGivesEveryoneTheirOwnComments(t *testing.T) {

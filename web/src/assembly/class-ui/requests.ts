@@ -52,7 +52,7 @@ export class JoinRequests {
     this.element.hidden = this.element.childElementCount === 0;
   }
 
-  /** Asks which student a request or another student is, and merges them. digits are those of the row's devices. */
+  /** Asks which student a request or another student is, and merges them. Each of the row's devices shows four digits. */
   chooseStudent(row: Row, digits: readonly string[]): void {
     new StudentPicker(this.teacher, row, this.#students).show(digits, (merged) => this.#confirm(row, merged));
   }

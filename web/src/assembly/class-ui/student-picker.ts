@@ -61,7 +61,7 @@ export class StudentPicker {
     this.#query.addEventListener("input", () => this.#listMatches());
   }
 
-  /** digits are those of the row's devices. merged is called only if the teacher merges. */
+  /** Each of the row's devices shows four digits. merged is called only if the teacher merges. */
   show(digits: readonly string[], merged: (result: Merged) => void): void {
     this.#listMatches();
     const about = h("p", {}, h("b", {}, h("bdi", {}, this.row.name)), " ", h("span", { class: "dim" }, Say.joined(this.row.joined, digits)));

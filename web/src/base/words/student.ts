@@ -56,6 +56,7 @@ export enum Words {
   counts = "This version counts.",
   doesNotCount = "This version doesn’t count, but your teacher can see it.",
   onlyLate = "Your teacher decides whether late work counts.",
+  earlierComments = "Comments on earlier versions",
   onEarlier = "Your teacher, on an earlier version",
   loading = "Loading…",
 

@@ -15,7 +15,10 @@ function gradeAfter(standing: Standing, now: number): ReleasedGrade | undefined 
   return { ...(stays && review?.hasReplay && { replay: someReplay }), ...score, at: stays ? released.at : now };
 }
 
-const commentAfter = ({ released: _, ...comment }: Comment, at: number): Comment => ({ ...comment, at });
+function commentAfter(comment: Comment, now: number): Comment {
+  const { sha256, attempt, handedIn, text, at = now } = comment;
+  return { sha256, ...(attempt && { attempt }), ...(handedIn && { handedIn }), text, at: isUnreleased(comment) ? now : at };
+}
 
 /** now is the server's time. For a student with nothing new, the result is what they already see. */
 export function afterRelease({ id, work, title, created, due }: Homework, standing: Standing, now: number): OwnHomework {
@@ -25,6 +28,6 @@ export function afterRelease({ id, work, title, created, due }: Homework, standi
     id, work, title, created, due,
     ...(grade && { grade: withheld || grade }),
     submissions: [onTime ?? [], late ?? []].flat().map((r) => ({ sha256: r.sha256, attempt: r.attempt, at: r.at, late: r === late })),
-    comments: standing.comments.filter(({ text }) => text.trim()).map((c) => commentAfter(c, isUnreleased(c) ? now : c.at ?? now)),
+    comments: standing.comments.filter(({ text }) => text.trim()).map((c) => commentAfter(c, now)),
   };
 }

@@ -19,7 +19,7 @@ export function previewCard({ homework, now }: HomeworkRecord, standing: Standin
   return card;
 }
 
-/** The button's label. A student who has handed in nothing gets only a comment. */
+/** The button's label. A student without a submission gets only a comment. */
 export function releaseLabel(sent: readonly Standing[]): string {
   const grades = sent.filter(({ grade }) => grade).length;
   return Say.release(grades, sent.length - grades);

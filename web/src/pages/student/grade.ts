@@ -74,6 +74,18 @@ function otherComment({ sha256, attempt, handedIn, text }: Comment, { submission
   return quote(text, sha256 ? Words.onEarlier : Words.teacher);
 }
 
+/** Comments on replaced versions are apart from the grade, and folded if the student got them before it. */
+function otherComments(feedback: Feedback, now: number): (HTMLElement | false)[] {
+  const { otherComments: all, submissions, grade } = feedback;
+  const earlier = all.filter(({ sha256 }) => sha256 && !submissions.some((s) => s.sha256 === sha256));
+  const current = all.filter((c) => !earlier.includes(c)), open = earlier.some(({ at = 0 }) => at >= (grade?.at ?? 0));
+  const quotes = (comments: readonly Comment[]): HTMLElement[] => comments.map((c) => otherComment(c, feedback, now));
+  return [
+    current.length > 0 && h("div", { class: "other-comments" }, ...quotes(current)),
+    earlier.length > 0 && h("details", { class: "other-comments", open }, h("summary", {}, Words.earlierComments, icon("right")), ...quotes(earlier)),
+  ];
+}
+
 function score({ grade, graded }: Feedback): HTMLElement {
   if (!grade) return h("span", { class: "points faint" }, Words.commentOnly);
   return h("span", { class: "points faint" }, h("b", {}, String(grade.points)), Say.outOf(grade.of), graded?.late && `, ${Words.lateScore}`);
@@ -81,7 +93,7 @@ function score({ grade, graded }: Feedback): HTMLElement {
 
 /** The gradebook draws its previews with this too, without the student's key. */
 export function gradeCard(homework: OwnHomework, now: number, key?: string, isNew = false): HTMLDetailsElement {
-  const { title, work, due } = homework, feedback = feedbackOf(homework), { grade, comment, otherComments } = feedback;
+  const { title, work, due } = homework, feedback = feedbackOf(homework), { grade, comment } = feedback;
   const lines = submissionLines(homework, now);
   return h("details", { class: "ql-grade", open: isNew },
     h("summary", {}, h("h3", { dir: "auto" }, title), isNew && h("span", { class: "new" }, Words.new), score(feedback), icon("right")),
@@ -92,6 +104,6 @@ export function gradeCard(homework: OwnHomework, now: number, key?: string, isNe
       grade?.note && h("p", { class: "dim" }, grade.note),
       grade && partList(work, grade),
       grade?.withheld && h("p", { class: "dim" }, Say.withheld(when(due, now))),
-      otherComments.length > 0 && h("div", { class: "other-comments" }, ...otherComments.map((c) => otherComment(c, feedback, now))),
+      ...otherComments(feedback, now),
       buttons(homework, feedback, key)));
 }
