@@ -162,8 +162,9 @@
 // dispatches ql-alive, ql-moment (event, t, text, challenge), ql-stopped (at a gate or a stop) and ql-taken (the reader has
 // moved or changed the run).
 //
-// The browser stores the reader's answers under ql-lesson-ID. Under ql-progress it stores the dates on which each lesson was first
-// {"seen": …} and {"done": …}. A lesson is done when all challenges are won, or all predictions and questions are answered. [data-anew]
-// clears both. A won challenge saves its number of actions as challenge-NAME, and the actions as challenge-NAME.attempt. If the lesson is
-// assigned, these notes become the submission: see package protocols/play/answerkey.
+// The browser stores the reader's attempts under ql-lesson-ID (web/src/pages/lesson/record.ts), and written answers in the draft store.
+// Under ql-progress it stores the dates on which each lesson was first {"seen": …} and {"done": …}. A lesson is done when all challenges
+// are won, or all predictions and questions are answered. A run that began as the sample solution is no win. [data-anew] clears all
+// this, and keeps the answers as an earlier version. If the lesson is assigned, the best attempts become the submission: see package
+// protocols/play/answerkey.
 package lesson

@@ -20,11 +20,12 @@
 //
 // The tests in package lessons run every question, and verify that only solutions and correct cases reach their goals.
 //
-// The page is a lesson page without prose; web/src/entry/interview.ts adds the rest. The browser stores the reader's sentence and
-// selections under ql-lesson-interview/ID, and whether the question is answered under ql-progress, as it does for lessons.
+// The page is a lesson page without prose; web/src/entry/interview.ts adds the rest. The browser stores the reader's sentence,
+// attempts and progress as it does for lessons, under the name interview/ID.
 // Until then, the figures show no end card, because it often states the answer.
 //
 // A practice interview is six questions, one per topic, in 45 minutes. The browser picks them at random, and stores them with the
-// reader's progress and start time under ql-practice; nothing is sent to the server. A previous answer to a question is moved to
-// the earlier field of its notes, so that the question starts blank. /interview/practice shows the review.
+// reader's progress and start time under ql-practice; nothing is sent to the server. Previous answers to a question become an
+// earlier version, so that it starts blank. A question is correct only if every part was, before its answer was shown. The results are
+// stored when the session ends, and /interview/practice shows the review.
 package interview

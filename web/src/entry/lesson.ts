@@ -6,26 +6,22 @@ import { Challenge } from "../pages/lesson/challenge";
 import type { Curtain } from "../pages/lesson/curtain";
 import { onceAlive, type Lab } from "../pages/lesson/figures";
 import { Follower } from "../pages/lesson/follower";
-import { Notes } from "../pages/page/kept";
 import { serveLinks } from "../pages/lesson/links";
 import { Prediction } from "../pages/lesson/predict";
 import { printFirstFrames } from "../pages/lesson/print-frames";
 import { Question } from "../pages/lesson/question";
+import { recordOf } from "../pages/lesson/record";
 import { serveVaried } from "../pages/lesson/vary";
 
 /** Selects figures that start behind a curtain. */
 const curtained = "quorum-lab[curtain][among]";
 
 function serveLesson(article: HTMLElement): void {
-  const notes = new Notes(article.dataset["lesson"] ?? "");
+  const record = recordOf(article), { notes } = record;
+  notes.seen();
   const forms = (name: string): HTMLFormElement[] => [...article.querySelectorAll<HTMLFormElement>(`form[data-${name}]`)];
 
-  const finished = (): void => {
-    const all = (parts: readonly { done: boolean }[]): boolean => parts.length > 0 && parts.every((part) => part.done);
-    // A reader who already knows the material can finish by solving only the challenges.
-    if (all(challenges) || all([...predictions, ...questions])) notes.done();
-  };
-  const openPrediction = (lab: Lab): Prediction | undefined => predictions.find((p) => p.lab === lab && !p.done);
+  const openPrediction = (lab: Lab): Prediction | undefined => predictions.find((p) => p.lab === lab && !p.answered);
   // Gates a figure at its first unanswered prediction.
   const updateGate = (lab: Lab): void => {
     const open = openPrediction(lab);
@@ -40,9 +36,14 @@ function serveLesson(article: HTMLElement): void {
   const followers: Follower[] = [];
   const curtains: Curtain[] = [];
   const predictions: Prediction[] = [];
-  for (const form of forms("predict")) predictions.push(new Prediction(form, notes, updateGate, finished));
-  const questions = forms("question").map((form) => new Question(form, notes, finished));
-  const challenges = forms("challenge").map((form) => new Challenge(form, notes, finished));
+  for (const form of forms("predict")) predictions.push(new Prediction(form, record, updateGate));
+  const questions = forms("question").map((form) => new Question(form, record));
+  const challenges = forms("challenge").map((form) => new Challenge(form, record));
+  record.onChange(() => {
+    const all = (parts: readonly { done: boolean }[]): boolean => parts.length > 0 && parts.every((part) => part.done);
+    // A reader who already knows the material can finish by solving only the challenges.
+    if (all(challenges) || all([...predictions, ...questions])) notes.done();
+  });
 
   // Loaded on demand, since only one lesson uses it.
   if (article.querySelector(curtained)) void import("../pages/lesson/curtain").then(({ Curtain }) => {
@@ -67,10 +68,10 @@ function serveLesson(article: HTMLElement): void {
   serveVaried(article);
   if (article.querySelector("[data-count]")) void import("../pages/lesson/tally").then(({ serveTallies }) => serveTallies(article));
   // Loaded on demand, since few lessons use these.
-  if (article.querySelector("form[data-draws]")) void import("../pages/lesson/draws").then(({ serveDraws }) => serveDraws(article, notes));
-  if (article.querySelector("form[data-incidents]")) void import("../pages/lesson/incidents").then(({ serveIncidents }) => serveIncidents(article, notes));
-  if (article.querySelector("[data-experiment]")) void import("../pages/lesson/experiment").then(({ serveExperiments }) => serveExperiments(article, notes));
-  void import("../pages/lesson/deferred").then(({ serveLater }) => serveLater(article, notes));
+  if (article.querySelector("form[data-draws]")) void import("../pages/lesson/draws").then(({ serveDraws }) => serveDraws(article, record));
+  if (article.querySelector("form[data-incidents]")) void import("../pages/lesson/incidents").then(({ serveIncidents }) => serveIncidents(article, record));
+  if (article.querySelector("[data-experiment]")) void import("../pages/lesson/experiment").then(({ serveExperiments }) => serveExperiments(article, record));
+  void import("../pages/lesson/deferred").then(({ serveLater }) => serveLater(article, record));
 }
 
 for (const article of document.querySelectorAll<HTMLElement>("[data-lesson]")) serveLesson(article);

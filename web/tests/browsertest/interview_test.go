@@ -79,7 +79,7 @@ func TestAPracticeInterviewRunsFromStartToReview(t *testing.T) {
 	const shown = `[...document.querySelectorAll('.ql-review [data-question]:not([hidden])')]`
 	p.until("the review shows six questions", `location.pathname === '/interview/practice' && `+shown+`.length === 6`)
 	p.must("they are in the order asked", shown+`.map(e => e.dataset.question).join(' ') === 'con-1 tx-1 ft-1 rep-1 cap-1 to-1'`)
-	p.must("the first shows its result and the user's answer", `/tested in the simulator; your prediction was wrong/.test(`+shown+`[0].innerText) && `+shown+`[0].querySelector('[data-yours] .ql-say').textContent === 'It depends.'`)
+	p.must("the first shows its result and the user's answer", `/wrong in the simulator/.test(`+shown+`[0].innerText) && `+shown+`[0].querySelector('[data-yours] .ql-say').textContent === 'It depends.'`)
 	p.must("the second is shown as unanswered", `/not tested/.test(`+shown+`[1].innerText) && /You didn’t write an answer/.test(`+shown+`[1].innerText)`)
 	p.must("the reading list starts with the skipped question", `document.querySelector('.tonight li').innerText.includes(`+shown+`[1].querySelector('h2 q').innerText) && !document.querySelector('.tonight li').innerText.includes(`+shown+`[0].querySelector('h2 q').innerText)`)
 	call(p, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Media: "print"})
@@ -88,6 +88,42 @@ func TestAPracticeInterviewRunsFromStartToReview(t *testing.T) {
 	p.must("the review is available as text", `(t => t.includes('Your answer: It depends.') && t.match(/^\d\. /gm).length === 6)(document.getElementById('practice-text').textContent)`)
 	p.click(`document.querySelector('.ql-practice button')`)
 	p.until("a new session has different questions", `/^\/interview\/..?.?-[2-9]$/.test(location.pathname)`)
+}
+
+func TestAWatchedSampleAndAMissedPartAreWrongInAReviewThatStays(t *testing.T) {
+	t.Parallel()
+	p := open(t, "/interview/practice", desktop)
+	p.run(`localStorage['ql-practice'] = JSON.stringify({questions: ['tx-2', 'rep-4'], at: 0, began: Date.now()})`)
+	p.do(chromedp.Navigate(site + "/interview/tx-2"))
+	p.run(lessonHelpers)
+	p.click(`does(challenge(0), 'It can’t be done')`)
+	p.click(`does(challenge(0), 'Play that run')`)
+	p.until("the sample plays", `tried(0)?.conductor?.playing`)
+	p.run(`toTheEnd(0).click()`)
+	p.until("it reaches the goal", `verdict(0)?.matches('.watched')`)
+	p.run(`const s = document.querySelector('[data-sentence]'); s.value = 'Ask around.'; s.dispatchEvent(new Event('input'))`)
+
+	p.do(chromedp.Navigate(site + "/interview/rep-4"))
+	for _, letters := range []string{"A", "AB"} {
+		p.until("the form is ready", `document.querySelector('.ql-cases [type=submit]')`)
+		p.run(`document.querySelector('.ql-cases .quiet').click(); for (const l of ` + text(letters) + `) document.querySelector('.ql-cases input[value=' + l + ']').click();
+			document.querySelector('.ql-cases').requestSubmit()`)
+		p.until("the first part is checked", `document.querySelector('.ql-cases .tag')`)
+	}
+	p.must("the miss is corrected", `document.querySelector('.ql-cases [role=status]').innerText === 'Your prediction was correct.'`)
+	p.run(`document.querySelector('.ql-clock a:last-child').click()`)
+	const review = `document.getElementById('practice-text')?.textContent`
+	p.until("both are wrong", review+`?.match(/wrong in the simulator/g)?.length === 2`)
+	p.must("and listed for review", `document.querySelectorAll('.tonight li a').length === 2 && `+review+`.includes('got 0 right, and answered 1')`)
+	before := get[string](p, review)
+
+	p.do(chromedp.Navigate(site + "/interview/tx-2"))
+	p.until("the sentence is back", `document.querySelector('[data-sentence]').value === 'Ask around.'`)
+	p.run(`const s = document.querySelector('[data-sentence]'); s.value = ''; s.dispatchEvent(new Event('input'))`)
+	p.click(`document.querySelector('.ql-field-versions button')`)
+	p.until("it is an earlier version", `document.querySelector('.ql-versions pre')?.textContent.trim() === 'Ask around.'`)
+	p.do(chromedp.Navigate(site + "/interview/practice"))
+	p.until("the review is the same", review+` === `+text(before))
 }
 
 func TestAPracticeInterviewPicksSixQuestionsWithoutStorage(t *testing.T) {

@@ -275,6 +275,10 @@ func TestAReaderWhoComesBackFindsThePlaceAndCanStartAnew(t *testing.T) {
 	comesBack(`(document.querySelector('[data-anew]').click(), scrollBy(0, 900))`) // what happens until the page is gone is forgotten, too
 	p.must("nothing is chosen, and there is no place to go back to", `!form('.ql-question').querySelector(':checked') && !document.querySelector('ql-left-off').textContent`)
 	p.must("it stands at its beginning", `scrollY === 0`)
+	p.click(`does(document.querySelector('[data-anew]').parentElement, 'Earlier versions')`)
+	p.until("what was cleared can be read", `document.querySelector('.ql-versions pre')?.textContent.includes('Question 1: B')`)
+	p.click(`document.querySelector('.ql-versions .main')`)
+	p.until("and restored", `form('.ql-question').querySelector('[value=B]').checked`)
 }
 
 func TestAnswersGivenInTwoTabsAreBothKept(t *testing.T) {
@@ -286,11 +290,11 @@ func TestAnswersGivenInTwoTabsAreBothKept(t *testing.T) {
 	other.until("its script has come", `does(form('.ql-question'), 'Check answer')`)
 	p.run(`form('.ql-question').querySelector('[value=B]').click(); does(form('.ql-question'), 'Check answer').click()`)
 	other.run(`option1(form('.ql-predict'), 'C').click()`)
-	kept := get[map[string]string](other, `JSON.parse(localStorage['ql-lesson-a-lesson'])`)
-	if kept["question-1"] != "B" || kept["predict-1"] != "C" {
-		t.Errorf("expected the answers of both tabs, got %v", kept)
-	}
-	p.must("a tab that was opened before shows what it kept itself", `form('.ql-question').querySelector('[value=B]').checked`)
+	const both = `form('.ql-question').querySelector('[value=B]').checked && option1(form('.ql-predict'), 'C').checked`
+	p.until("one tab follows the other", both)
+	other.until("and the other way around", both)
+	other.run(`Storage.prototype.setItem = () => { throw new DOMException('no', 'QuotaExceededError') }; option1(form('.ql-predict'), 'A').click()`)
+	other.until("an answer that can't be stored is reported", `document.querySelector('.ql-unsaved')?.checkVisibility()`)
 }
 
 func TestAnActIsOnePressAndCanBeTakenBack(t *testing.T) {
@@ -416,7 +420,19 @@ func TestThatItCantBeDoneIsAnAnswer(t *testing.T) {
 	p.click(`does(challenge(0), 'It can’t be done')`)
 	p.until("a wrong one is answered", `verdict(0)?.innerText.includes('can be done')`)
 	p.click(`does(challenge(0), 'Play that run')`)
-	p.until("the shortest run is done in the figure", `tried(0)?.conductor?.text.includes('crash n1')`)
+	p.until("the shortest run is done in the figure", `tried(0)?.conductor?.text.includes('crash n1') && tried(0).conductor.playing`)
+	p.run(`toTheEnd(0).click()`)
+	p.until("watching it earns nothing", `verdict(0)?.innerText.includes('doesn’t count as yours') && !challenge(0).innerText.includes('Your best')`)
+	p.click(`verdict(0).querySelector('button')`)
+	p.until("the reader's own run begins", `challenge(0).nextElementSibling.innerText.includes('Your run.') && chips(0).includes('Crash a server 1 left') && document.activeElement === tried(0)`)
+	p.run(`await tried(0).conductor.act('crash n1'); toTheEnd(0).click()`)
+	p.until("that counts", `verdict(0)?.matches('.won') && challenge(0).innerText.includes('Your best: 1 action')`)
+	p.run(`window.former = true; setTimeout(() => location.reload())`)
+	p.until("the page is there again", `!window.former && document.querySelector('.ql-best button')`)
+	p.run(lessonHelpers)
+	p.must("the claim is remembered", `challenge(1).innerText.includes('You correctly said')`)
+	p.click(`does(challenge(0), 'Replay your solution')`)
+	p.until("the win can be replayed", `tried(0)?.conductor?.text.includes('crash n1')`)
 	p.run(`localStorage.clear()`)
 }
 
@@ -432,6 +448,8 @@ func TestAQuestionExplainsEachOption(t *testing.T) {
 	p.until("the others are one press away", `form('.ql-question').querySelector('[data-why=C]').checkVisibility()`)
 	p.click(`does(form('.ql-question'), 'Try again')`)
 	p.must("it can be asked again", `!form('.ql-question').querySelector('[data-why=B]').checkVisibility() && !form('.ql-question').querySelector('input:disabled')`)
+	p.run(`for (const v of 'BC') { does(form('.ql-question'), 'Try again')?.click(); form('.ql-question').querySelector('input[value=' + v + ']').click(); form('.ql-question').requestSubmit() }`)
+	p.must("a later wrong answer doesn't undo a right one", `form('.ql-question').querySelector('[role=status]').textContent === 'C is incorrect. The answer is B. Your earlier correct answer counts.'`)
 	p.run(`localStorage.clear()`)
 }
 

@@ -1,6 +1,7 @@
 // Generates practice sessions from a seed, where the page uses the browser's randomness. Prints each failed check, then the session count.
 
-import { draw, toRead, weakness, type Random } from "../../src/pages/interview/practice";
+import { draw, toRead, type Random } from "../../src/pages/interview/practice";
+import { weakness } from "../../src/pages/interview/result";
 
 let seed = 7;
 const below: Random = (n) => {
@@ -34,8 +35,8 @@ const again = draw(topics, (q) => q !== "a1" && answered.has(q), ["b1"], below);
 check(again.includes("a1") && !again.includes("b1"), `a1 alone is not answered, and b1 was asked last: ${again.join(" ")}`);
 check(draw([["a1"], []], () => true, ["a1"], below).join() === "a1", "a topic's only question is asked again");
 
-const [well, unsaid, missed, not, nothing] = [[true, false, "x"], [true, false, ""], [true, true, "x"], [false, false, "x"], [false, false, ""]]
-  .map(([ran, missed, said]) => weakness({ ran: ran as boolean, missed: missed as boolean, said: said as string, before: "" })) as [number, number, number, number, number];
+const [well, unsaid, missed, not, nothing] = ([["right", "x"], ["right", ""], ["wrong", "x"], ["skipped", "x"], ["skipped", ""]] as const)
+  .map(([outcome, said]) => weakness({ outcome, said, before: "" })) as [number, number, number, number, number];
 check(well === 0 && well < unsaid && unsaid < missed && missed < not && not < nothing, `weakness: ${[well, unsaid, missed, not, nothing].join(" ")}`);
 const read = toRead([{ weakness: well, lessons: ["none"] }, { weakness: missed, lessons: ["cap", "reads"] }, { weakness: nothing, lessons: ["cap"] }, { weakness: unsaid, lessons: ["cap"] }]);
 check(read.map((r) => r.lesson).join(" ") === "cap reads", `to read: ${read.map((r) => r.lesson).join(" ")}`);

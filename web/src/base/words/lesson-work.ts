@@ -2,6 +2,7 @@
 
 export enum Words {
   solveAgain = " (solve it again: your earlier solution wasn’t saved)",
+  onlyWatched = " (the sample solution doesn’t count: solve it yourself)",
 }
 
 export function answered(n: number, of: number): string {
@@ -11,8 +12,8 @@ export function answered(n: number, of: number): string {
 
 const rules = {
   prediction: "A prediction earns a point for any answer.",
-  question: "A question earns a point if the last answer that you checked is correct.",
-  challenge: "A challenge earns a point if your saved solution reaches the goal, or if you correctly say that it can’t be done.",
+  question: "A question earns a point if any answer that you checked is correct.",
+  challenge: "A challenge earns a point if your own solution reaches the goal, or if you correctly say that it can’t be done.",
   written: "Your teacher can read written answers, but they earn no points.",
 };
 

@@ -37,6 +37,7 @@ class Panel {
 
   constructor(private readonly element: HTMLElement, private readonly name: string, private readonly exercise: Content, private readonly host: DesignHost) {
     this.#notes = new Notes(storageKey(name));
+    this.#notes.seen();
   }
 
   async start(): Promise<void> {

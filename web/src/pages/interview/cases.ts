@@ -7,7 +7,7 @@ import type { QuorumLab } from "../../assembly/element/quorum-lab";
 import { fill, h } from "../../base/dom/dom";
 import { icon } from "../../drawing/draw/icon";
 import { alive, attend, labOf, revealFigure, textOf, type Lab } from "../lesson/figures";
-import type { Notes } from "../page/kept";
+import type { AttemptRecord } from "../lesson/record";
 import { Words } from "../../base/words/interview";
 import * as Say from "../../base/words/interview";
 
@@ -57,9 +57,8 @@ export class Cases {
   readonly #status = h("p", { class: "ql-status", role: "status", tabindex: -1 });
   readonly #answers: HTMLElement | null;
   #busy = false;
-  done: boolean;
 
-  constructor(private readonly form: HTMLFormElement, private readonly notes: Notes, private readonly finished: () => void) {
+  constructor(private readonly form: HTMLFormElement, private readonly record: AttemptRecord) {
     this.#name = `cases-${form.dataset["cases"] ?? ""}`;
     this.#answers = form.querySelector<HTMLElement>("[data-answers]");
     if (this.#answers) this.#answers.hidden = true;
@@ -71,9 +70,18 @@ export class Cases {
       e.preventDefault();
       void this.#submit();
     });
-    const saved = notes.get(this.#name);
-    this.done = saved !== undefined;
-    for (const { input, letter } of this.#cases) input.checked = saved?.split(" ").includes(letter) ?? false;
+    record.follow(this.#name, () => {
+      if (this.#busy) return;
+      this.#clear();
+      this.#restore();
+    });
+    this.#restore();
+  }
+
+  /** Marks the cases of the attempt that counts. */
+  #restore(): void {
+    const marked = this.record.best(this.#name)?.answer?.split(" ") ?? [];
+    for (const { input, letter } of this.#cases) input.checked = marked.includes(letter);
   }
 
   #read(input: HTMLInputElement): Case {
@@ -104,11 +112,8 @@ export class Cases {
     for (const { input } of this.#cases) input.disabled = true;
     try {
       const outcomes = await this.#tryAll();
-      this.notes.set(this.#name, marked.map(({ letter }) => letter).join(" "));
-      // Only the first attempt counts toward the review.
-      if (this.#showResults(outcomes) && !this.done) this.notes.set("missed", "yes");
-      this.done = true;
-      this.finished();
+      const wrong = this.#showResults(outcomes);
+      this.record.add(this.#name, { own: true, outcome: wrong ? "wrong" : "right", answer: marked.map(({ letter }) => letter).join(" ") });
     } catch (e) {
       for (const { input } of this.#cases) input.disabled = false;
       this.#status.textContent = (e as Error).message;
@@ -183,6 +188,11 @@ export class Cases {
   }
 
   #reset(): void {
+    this.#clear();
+    this.#cases[0]?.input.focus();
+  }
+
+  #clear(): void {
     for (const lab of new Set(this.#cases.map((one) => one.lab))) if (lab?.hasAttribute("data-asks")) {
       lab.toggleAttribute("data-asks", false);
       void alive(lab).then((conductor) => conductor.open(textOf(lab), lab.getAttribute("at") ?? ""));
@@ -196,6 +206,5 @@ export class Cases {
     }
     [this.#submitButton.hidden, this.#retryButton.hidden] = [false, true];
     this.#status.textContent = "";
-    this.#cases[0]?.input.focus();
   }
 }

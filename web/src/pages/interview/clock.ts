@@ -17,7 +17,7 @@ class Clock {
   constructor(private readonly question: string) {
     this.#nextLink.addEventListener("click", () => {
       const p = practice();
-      if (p && this.#next(p) === undefined) end(p);
+      if (p && this.#next(p) === undefined) end();
     });
     addEventListener("pageshow", (e) => {
       if (e.persisted) this.draw();

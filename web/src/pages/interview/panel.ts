@@ -28,9 +28,9 @@ export function servePanel(panel: HTMLElement): void {
     controls.querySelector("a")?.focus();
   };
   // Navigate even if this is already the practice page, so that the review starts at the top.
-  const stop = (p: Practice): void => {
-    end(p);
-    location.assign("/interview/practice");
+  const stop = (): void => {
+    if (end()) location.assign("/interview/practice");
+    else status.textContent = Words.notEnded;
   };
 
   function draw(): void {
@@ -46,7 +46,7 @@ export function servePanel(panel: HTMLElement): void {
       fill(controls, button(Words.others, start, "main"), !review && link(Words.see, "/interview/practice"));
     } else {
       status.textContent = Say.goesOn(p.at + 1, p.questions.length, minutesLeft(p));
-      fill(controls, link(Words.goOn, address(p.questions[p.at] ?? ""), "main"), button(Words.endHere, () => stop(p)));
+      fill(controls, link(Words.goOn, address(p.questions[p.at] ?? ""), "main"), button(Words.endHere, stop));
       tick = window.setTimeout(draw, nextMinute(p));
     }
   }

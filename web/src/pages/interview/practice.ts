@@ -1,7 +1,11 @@
 // A practice session: six interview questions, one per topic, in 45 minutes. It is stored in the browser under ql-practice and never sent
 // anywhere.
 
-import { begunAnew, kept, progress, read, write } from "../page/kept";
+import { thisBrowser, type Browser } from "../../base/drafts/browser";
+import { LessonAnswers, previousSentence, sentence } from "../lesson/answers";
+import { AttemptRecord } from "../lesson/record";
+import { Notes, progress, read, write } from "../page/kept";
+import { isAnswered, resultOf, type QuestionResult } from "./result";
 
 const storageKey = "ql-practice";
 export const minutesMax = 45;
@@ -9,6 +13,8 @@ const minuteMs = 60_000;
 
 /** The storage name of a question's notes. */
 export const notesName = (question: string): string => `interview/${question}`;
+
+const answersTo = (question: string, browser: Browser): LessonAnswers => new LessonAnswers(new AttemptRecord(new Notes(notesName(question), browser)));
 
 export interface Practice {
   /** The question IDs, in the order in which they are asked. */
@@ -18,21 +24,37 @@ export interface Practice {
   /** When the session started and ended, in Unix ms. */
   readonly began: number;
   readonly ended?: number | undefined;
+  /** By question, as they stood when the session ended. */
+  readonly results?: Readonly<Record<string, QuestionResult>> | undefined;
   /** The reader has hidden the timer. */
   readonly timeless?: boolean | undefined;
 }
 
 /** The current session, or the most recent one. */
-export function practice(): Practice | undefined {
-  const p = read<Practice>(storageKey);
+export function practice(browser = thisBrowser): Practice | undefined {
+  const p = read<Practice>(storageKey, browser);
   const valid = Array.isArray(p.questions) && p.questions.every((q) => typeof q === "string") && typeof p.began === "number" && typeof p.at === "number";
-  return valid ? p as Practice : undefined;
+  if (!valid) return undefined;
+  if (!p.ended || p.results) return p as Practice;
+  // Earlier releases stored no results, and reviewed a question as tested only if all of it was answered.
+  return finish(p as Practice, p.ended, browser, (answers) => ({ ...resultOf(answers), ...(!isAnswered(answers.record) && { outcome: "skipped" }) }));
 }
 
 /** Saves the session, and returns whether the browser stored it. */
-export const save = (p: Practice): boolean => write(storageKey, p);
+export const save = (p: Practice, browser = thisBrowser): boolean => write(storageKey, p, browser);
 
-export const end = (p: Practice): boolean => save({ ...p, ended: Date.now() });
+function finish(p: Practice, ended: number, browser: Browser, result = resultOf): Practice {
+  const finished = { ...p, ended, results: Object.fromEntries(p.questions.map((q) => [q, result(answersTo(q, browser))])) };
+  save(finished, browser);
+  return finished;
+}
+
+/** Ends the session, unless another tab has. Its results never change afterward. Returns whether the browser stored them. */
+export function end(browser = thisBrowser): boolean {
+  const p = practice(browser);
+  if (p && !p.ended) finish(p, browser.now(), browser);
+  return !p || !!practice(browser)?.ended;
+}
 
 export const minutesLeft = ({ began }: Practice): number => Math.max(0, minutesMax - Math.floor(Math.max(0, Date.now() - began) / minuteMs));
 
@@ -64,34 +86,19 @@ function preferring(questions: readonly string[], matches: (question: string) =>
   return found.length ? found : questions;
 }
 
+/** Makes a question start blank, and returns whether the browser stored that. Its answers become an earlier version. */
+function setAside(answers: LessonAnswers): boolean {
+  const { notes } = answers.record, previous = answers.written(sentence).trim() || notes.get(previousSentence);
+  if (answers.clear()) notes.set(previousSentence, previous);
+  return answers.saved;
+}
+
 /** Starts a session with new questions, and sets aside any earlier answers to them. */
-export function begin(topics: readonly (readonly string[])[]): { readonly practice: Practice; readonly kept: boolean } {
-  const last = practice(), questions = draw(topics, (q) => progress(notesName(q)).done !== undefined, last?.questions ?? [], secureRandom);
-  const p = { questions, at: 0, began: Date.now(), timeless: last?.timeless };
-  const saved = save(p);
-  if (saved) for (const q of questions) begunAnew(notesName(q));
-  return { practice: p, kept: saved };
+export function begin(topics: readonly (readonly string[])[], browser = thisBrowser, random = secureRandom): { readonly practice: Practice; readonly kept: boolean } {
+  const last = practice(browser), questions = draw(topics, (q) => progress(notesName(q), browser).done !== undefined, last?.questions ?? [], random);
+  const p = { questions, at: 0, began: browser.now(), timeless: last?.timeless };
+  return { practice: p, kept: questions.every((q) => setAside(answersTo(q, browser))) && save(p, browser) };
 }
-
-/** The reader's result for a question. */
-export interface QuestionResult {
-  /** The reader ran the simulation. */
-  readonly ran: boolean;
-  /** The reader's first prediction was wrong. */
-  readonly missed: boolean;
-  /** The written answer. */
-  readonly said: string;
-  /** The written answer from the previous time. */
-  readonly before: string;
-}
-
-export function resultOf(question: string): QuestionResult {
-  const notes = kept(notesName(question)), text = (name: string): string => String(notes[name] ?? "").trim();
-  return { ran: notes["answered"] !== undefined, missed: notes["missed"] !== undefined, said: text("sentence"), before: text("earlier") };
-}
-
-/** How much the question needs review; 0 if not at all. */
-export const weakness = ({ ran, missed, said }: QuestionResult): number => (ran ? (missed ? 2 : 0) : 4) + (said ? 0 : 1);
 
 /** One lesson for each weak question, weakest first, without duplicates. */
 export function toRead<Q extends { readonly weakness: number; readonly lessons: readonly string[] }>(asked: readonly Q[]): { readonly lesson: string; readonly for: Q }[] {

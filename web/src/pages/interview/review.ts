@@ -2,7 +2,8 @@
 // weakest topic first. The page contains every question; this shows the session's, in order.
 
 import { fill, h } from "../../base/dom/dom";
-import { resultOf, toRead, weakness, type QuestionResult, type Practice } from "./practice";
+import { toRead, type Practice } from "./practice";
+import { weakness, type QuestionOutcome, type QuestionResult } from "./result";
 import { Words } from "../../base/words/practice";
 import * as Say from "../../base/words/practice";
 
@@ -17,13 +18,14 @@ interface ReviewItem {
 
 const text = (of: Element, part: string): string => of.querySelector(part)?.textContent.trim().replace(/\s+/g, " ") ?? "";
 const questionText = ({ item }: ReviewItem): string => text(item, "h2 q");
-const outcomeText = ({ ran, missed }: QuestionResult): string => (ran ? (missed ? Words.missed : Words.ran) : Words.notRun);
+const outcomeText = ({ outcome }: QuestionResult): string => Say.outcomes[outcome];
+const unanswered: QuestionResult = { outcome: "skipped", said: "", before: "" };
 
-export function fillReview(review: HTMLElement, { questions, began, ended = began }: Practice): void {
+export function fillReview(review: HTMLElement, { questions, began, ended = began, results = {} }: Practice): void {
   const part = (name: string): HTMLElement => review.querySelector<HTMLElement>(`[data-${name}]`) ?? review;
   for (const item of review.querySelectorAll<HTMLElement>("[data-question]")) item.hidden = true;
   const all = questions.map((q) => review.querySelector<HTMLElement>(`[data-question="${CSS.escape(q)}"]`)).filter((item) => item !== null).map((item): ReviewItem => {
-    const c = resultOf(item.dataset["question"] ?? ""), links = [...item.querySelectorAll<HTMLAnchorElement>(".lessons a")];
+    const c = results[item.dataset["question"] ?? ""] ?? unanswered, links = [...item.querySelectorAll<HTMLAnchorElement>(".lessons a")];
     return { item, came: c, weakness: weakness(c), links, lessons: links.map((a) => a.href) };
   });
   for (const { item, came: c } of all) {
@@ -34,7 +36,8 @@ export function fillReview(review: HTMLElement, { questions, began, ended = bega
     if (yours) fill(yours, h("h3", {}, Words.yours), h("p", { class: c.said ? "ql-say" : "dim" }, c.said || Words.unsaid), c.before && h("p", { class: "small dim" }, Words.earlier, h("q", {}, c.before)));
   }
   const minutes = Math.max(1, Math.round((ended - began) / 60_000));
-  const result = Say.result(all.filter((a) => a.came.ran).length, all.filter((a) => a.came.said).length, all.length, minutes);
+  const count = (outcome: QuestionOutcome): number => all.filter((a) => a.came.outcome === outcome).length;
+  const result = Say.result(count("right") + count("wrong"), count("right"), all.filter((a) => a.came.said).length, all.length, minutes);
   part("result").textContent = result;
 
   const read = toRead(all).map(({ lesson, for: of }) => {

@@ -3,23 +3,25 @@
 
 import { assignmentId } from "../assignments/student/work";
 import type { QuorumLab } from "../../assembly/element/quorum-lab";
-import { serveAnew } from "./anew";
+import { answersOf } from "./answers";
 import { showClassCode } from "../page/class-code";
 import { followContents } from "./contents";
-import { serveExercises } from "./exercises";
 import { onceAlive, type Lab } from "./figures";
-import type { Notes } from "../page/kept";
 import { openForPrint } from "./print";
+import type { AttemptRecord } from "./record";
+import { serveSavedAnswers } from "./saved-answers";
 import { serveTerms } from "./terms";
+import { serveWritten } from "./written";
 
-export function serveLater(article: HTMLElement, notes: Notes): void {
-  serveAnew(article, notes);
-  followContents(notes);
+export function serveLater(article: HTMLElement, record: AttemptRecord): void {
+  const answers = answersOf(record);
+  serveSavedAnswers(article, answers);
+  followContents(record.notes);
   openForPrint(article);
   serveTerms(article);
-  serveExercises(article, notes);
+  for (const field of article.querySelectorAll<HTMLTextAreaElement>("textarea[data-note]")) serveWritten(field, field.dataset["note"] ?? "", answers);
   showClassCode();
-  if (assignmentId()) void import("./work").then(({ offerLesson }) => offerLesson(article, notes));
+  if (assignmentId()) void import("./work").then(({ offerLesson }) => offerLesson(article, answers));
   serveSearches(article);
   for (const lab of article.querySelectorAll<Lab>("quorum-lab:not([stop])")) void onceAlive(lab).then(() => replay(lab as Lab & QuorumLab));
 }

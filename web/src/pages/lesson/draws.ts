@@ -5,8 +5,8 @@
 import { h } from "../../base/dom/dom";
 import { icon } from "../../drawing/draw/icon";
 import { attend } from "./figures";
-import type { Notes } from "../page/kept";
 import { Options } from "./options";
+import type { AttemptRecord } from "./record";
 import { say } from "./words";
 
 /** How long it may draw without letting the page do anything else, in milliseconds. */
@@ -77,7 +77,7 @@ class Draws {
   /** A number was changed while it drew. */
   #again = false;
 
-  constructor(private readonly form: HTMLFormElement, private readonly notes: Notes) {
+  constructor(private readonly form: HTMLFormElement, private readonly record: AttemptRecord) {
     this.#times = Number(form.dataset["draws"]);
     this.#name = `draws-${form.dataset["number"] ?? ""}`;
     this.#go.append(icon("play"), say("draw", { n: this.#times }));
@@ -95,11 +95,19 @@ class Draws {
       if (this.#ask && this.#ask.value === undefined) this.#status.textContent = say("chooseFirst");
       else void this.#draw().then(() => this.#answer());
     });
-    const drawn = this.#drawn, was = notes.get(this.#name);
-    if (!this.#ask || !drawn) return;
+    record.follow(this.#name, () => this.#restore());
+    this.#restore();
+  }
+
+  /** Shows the guess that counts. */
+  #restore(): void {
+    const ask = this.#ask, drawn = this.#drawn;
+    if (!ask || !drawn) return;
     drawn.hidden = true;
-    this.#ask.value = was;
-    if (this.#ask.value !== undefined) void this.#draw().then(() => this.#answer(true));
+    ask.reset();
+    ask.value = this.record.best(this.#name, ask.choices)?.answer;
+    this.#status.textContent = "";
+    if (ask.value !== undefined) void this.#draw().then(() => this.#answer(true));
   }
 
   /** What is shown once the question is answered. */
@@ -116,8 +124,8 @@ class Draws {
 
   #answer(remembered = false): void {
     const ask = this.#ask, drawn = this.#drawn;
-    if (!ask || !drawn?.hidden) return;
-    this.notes.set(this.#name, ask.value);
+    if (!ask || !drawn?.hidden || ask.value === undefined) return;
+    if (!remembered) this.record.add(this.#name, ask.attempt);
     [drawn.hidden, drawn.open] = [false, true];
     const said = ask.answer({ mine: say("yourGuess"), right: say("right") });
     this.#status.prepend(`${ask.verdict} `);
@@ -169,6 +177,6 @@ class Draws {
   }
 }
 
-export function serveDraws(article: HTMLElement, notes: Notes): void {
-  for (const form of article.querySelectorAll<HTMLFormElement>("form[data-draws]")) new Draws(form, notes);
+export function serveDraws(article: HTMLElement, record: AttemptRecord): void {
+  for (const form of article.querySelectorAll<HTMLFormElement>("form[data-draws]")) new Draws(form, record);
 }

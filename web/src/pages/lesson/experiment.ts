@@ -9,7 +9,7 @@ import { icon } from "../../drawing/draw/icon";
 import { make } from "../../drawing/draw/svg";
 import css from "../../../styles/experiment.css";
 import { amount, drawCurve, topOf, valueText, type Curve, type Point, type Unit } from "./curve";
-import type { Notes } from "../page/kept";
+import type { AttemptRecord } from "./record";
 import { csvOf, svgOf, save } from "./export";
 import { runFigure } from "./run-figure";
 import { Words } from "../../base/words/experiment";
@@ -57,8 +57,8 @@ class Experiment {
   /** The trials completed since the last start, and when counting began. */
   #since = { trials: 0, at: 0 };
 
-  constructor(private readonly figure: HTMLElement, private readonly notes: Notes, number: number) {
-    const { unit, trials, from } = figure.dataset;
+  constructor(private readonly figure: HTMLElement, private readonly record: AttemptRecord, number: number) {
+    const { unit, trials } = figure.dataset;
     this.#name = `experiment-${number}`;
     this.#unit = (unit ?? "number") as Unit;
     this.#trials = Number(trials);
@@ -72,14 +72,23 @@ class Experiment {
     chart.append(this.#svg);
     this.#svg.setAttribute("aria-label", Say.chart(figure.dataset["measure"] ?? "", figure.dataset["varied"] ?? ""));
     this.#width = new Width(chart, () => this.#draw());
-    const savedGuess = notes.get(this.#name);
-    if (from !== undefined) this.#guess = savedGuess === undefined ? undefined : { value: from, is: Number(savedGuess) };
     this.#downloads.append(this.#downloadButton(Words.csv, () => csvOf(this.#points), "csv", "text/csv"), this.#downloadButton(Words.picture, () => svgOf(this.#svg), "svg", "image/svg+xml"));
     const controls = figure.querySelector("[data-controls]");
-    if (from !== undefined) controls?.append(this.#guessSlider(from));
-    if (savedGuess !== undefined) this.#lockGuess();
     controls?.append(h("div", { class: "ql-ctl" }, this.#runButton, h("span", { class: "bar" }, this.#bar), this.#progress, this.#downloads));
     controls?.after(this.#status, this.#detail);
+    record.follow(this.#name, () => this.#restoreGuess());
+    this.#restoreGuess();
+  }
+
+  /** Shows the saved guess, or asks for one. */
+  #restoreGuess(): void {
+    const { from } = this.figure.dataset, saved = this.record.best(this.#name)?.answer;
+    if (from !== undefined) {
+      this.#guess = saved === undefined ? undefined : { value: from, is: Number(saved) };
+      this.figure.querySelector("[data-guess]")?.remove();
+      this.#runButton.parentElement?.before(this.#guessSlider(from));
+      if (!this.#needsGuess) this.#lockGuess();
+    }
     this.#show();
   }
 
@@ -94,7 +103,7 @@ class Experiment {
 
   /** Whether the reader has yet to make a guess. */
   get #needsGuess(): boolean {
-    return this.#state === "new" && this.figure.dataset["from"] !== undefined && this.notes.get(this.#name) === undefined;
+    return this.#state === "new" && this.figure.dataset["from"] !== undefined && this.record.best(this.#name) === undefined;
   }
 
   #downloadButton(label: string, text: () => string, extension: string, type: string): HTMLButtonElement {
@@ -142,7 +151,7 @@ class Experiment {
       return this.#show();
     }
     if (this.#state === "over") this.#reset(this.#round + 1);
-    if (this.#needsGuess && this.#guess) this.notes.set(this.#name, String(this.#guess.is));
+    if (this.#needsGuess && this.#guess) this.record.add(this.#name, { own: true, outcome: "none", answer: String(this.#guess.is) });
     this.#lockGuess();
     this.#state = "running";
     this.#status.textContent = "";
@@ -287,12 +296,12 @@ class Experiment {
 
 let stylesAdded = false;
 
-export function serveExperiments(article: HTMLElement, notes: Notes): void {
+export function serveExperiments(article: HTMLElement, record: AttemptRecord): void {
   if (!stylesAdded) {
     const sheet = new CSSStyleSheet();
     sheet.replaceSync(css);
     document.adoptedStyleSheets.push(sheet);
     stylesAdded = true;
   }
-  article.querySelectorAll<HTMLElement>("[data-experiment]").forEach((figure, i) => new Experiment(figure, notes, i + 1));
+  article.querySelectorAll<HTMLElement>("[data-experiment]").forEach((figure, i) => new Experiment(figure, record, i + 1));
 }

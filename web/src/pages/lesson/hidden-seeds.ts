@@ -8,8 +8,11 @@ import { runFigure } from "./run-figure";
 import { Words } from "../../base/words/hidden-seeds";
 import * as Say from "../../base/words/hidden-seeds";
 
-/** Checks the attempt, showing progress and any hidden-seed failure in place. Returns the verdict if the caller still has to report it. */
-export async function judged(conductor: Conductor, place: HTMLElement, below: Element): Promise<OnSeeds | undefined> {
+/**
+ * Checks the attempt, showing progress and any hidden-seed failure in place, which it also passes to missed. Returns the verdict if the
+ * caller still has to report it.
+ */
+export async function judged(conductor: Conductor, place: HTMLElement, below: Element, missed: (verdict: OnSeeds) => void): Promise<OnSeeds | undefined> {
   // The counter is visual only. Screen readers announce just the result.
   const controller = new AbortController(), count = h("span", { "aria-hidden": "true" });
   const showFailure = (...content: (Node | string)[]): undefined => {
@@ -28,6 +31,7 @@ export async function judged(conductor: Conductor, place: HTMLElement, below: El
     });
     const { scenario, passed = 0, of = 0 } = verdict ?? {};
     if (!verdict || scenario === undefined) return verdict && (of ? { ...verdict, says: Say.holds(of) } : verdict);
+    missed(verdict);
     const title = Say.missed(passed + 1, of);
     return showFailure(h("b", {}, title), ` ${verdict.says ?? verdict.text} `, h("button", { type: "button", class: "ql-link", click: () => runFigure(below, scenario, title) }, Words.see));
   } catch (e) {

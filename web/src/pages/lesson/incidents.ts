@@ -4,8 +4,9 @@
 import { h } from "../../base/dom/dom";
 import { icon } from "../../drawing/draw/icon";
 import { alive, attend, revealFigure, type Lab } from "./figures";
-import type { Notes } from "../page/kept";
 import { Options } from "./options";
+import type { AttemptRecord } from "./record";
+import type { LessonAttempt } from "./stored-attempts";
 import * as Say from "../../base/words/incidents";
 import { Words } from "../../base/words/incidents";
 import { say } from "./words";
@@ -19,22 +20,40 @@ class Incidents {
   readonly #count = h("p", { class: "ql-status", role: "status" });
   readonly #figure = h("figure", { class: "ql-figure ql-breakout wide" });
   #lab: Lab | undefined;
-  /** The reader's answers so far. */
-  #chosen: string[];
+  /** The reader's answers in this round. */
+  #chosen: string[] = [];
   /** The index of the current incident. */
-  #current: number;
+  #current = 0;
 
-  constructor(private readonly form: HTMLFormElement, private readonly notes: Notes) {
+  constructor(private readonly form: HTMLFormElement, private readonly record: AttemptRecord) {
     this.#name = `incidents-${form.dataset["incidents"] ?? ""}`;
     this.#runs = [...form.querySelectorAll<HTMLElement>("[data-run]")];
     this.#options = this.#runs.map((run) => new Options(run, () => this.#show(), (at) => void this.#reveal(at)));
-    this.#chosen = (notes.get(this.#name) ?? "").split(" ").filter(Boolean);
-    this.#current = Math.min(this.#chosen.length, this.#runs.length - 1);
     form.append(h("div", { class: "ql-ctl" }, this.#submit, this.#restart, this.#count));
     form.addEventListener("submit", (e) => {
       e.preventDefault();
       this.#onSubmit();
     });
+    for (const i of this.#runs.keys()) record.follow(this.#id(i), () => this.#restore());
+    this.#restore();
+  }
+
+  #id(i: number): string {
+    return `${this.#name}-${i + 1}`;
+  }
+
+  get #best(): (LessonAttempt | undefined)[] {
+    return this.#options.map((options, i) => this.record.best(this.#id(i), options.choices));
+  }
+
+  /** Shows the answers that count. Incidents are asked in order, so it stops at the first without one. */
+  #restore(): void {
+    const answers = [...this.#best.map((a) => a?.answer), undefined];
+    this.#chosen = answers.slice(0, answers.indexOf(undefined)).map(String);
+    this.#current = Math.min(this.#chosen.length, this.#runs.length - 1);
+    this.#lab = undefined;
+    this.#figure.remove();
+    for (const options of this.#options) options.reset();
     this.#chosen.forEach((value, i) => this.#answer(i, value));
     this.#show();
   }
@@ -56,7 +75,7 @@ class Incidents {
       return;
     }
     this.#chosen.push(options.value);
-    this.notes.set(this.#name, this.#chosen.join(" "));
+    this.record.add(this.#id(this.#current), options.attempt);
     const feedback = this.#answer(this.#current, options.value), see = feedback?.dataset["see"] ?? this.#runs[this.#current]?.querySelector<HTMLElement>("[data-see]")?.dataset["see"];
     this.#show();
     if (see !== undefined) void this.#reveal(see);
@@ -99,7 +118,6 @@ class Incidents {
   #reset(): void {
     this.#chosen = [];
     this.#current = 0;
-    this.notes.set(this.#name, undefined);
     for (const options of this.#options) options.reset();
     void this.#open();
   }
@@ -111,10 +129,12 @@ class Incidents {
     this.#restart.hidden = !last;
     this.#submit.replaceChildren(...(!this.#lab && !this.#answered ? [icon("play"), say("start")] : this.#answered ? [icon("play"), Words.next] : [say("answer")]));
     const enough = Number(this.form.dataset["enough"]);
-    this.#count.textContent = done ? `${Say.named(right, done)} ${done < length ? "" : right >= enough ? Words.enough : Say.tooFew(enough)}`.trim() : "";
+    const round = done ? `${Say.named(right, done)} ${done < length ? "" : right >= enough ? Words.enough : Say.tooFew(enough)}`.trim() : "";
+    const counted = this.#best.filter((a) => a?.outcome === "right").length;
+    this.#count.textContent = counted > right ? `${round} ${Say.counted(counted, length)}`.trim() : round;
   }
 }
 
-export function serveIncidents(article: HTMLElement, notes: Notes): void {
-  for (const form of article.querySelectorAll<HTMLFormElement>("form[data-incidents]")) new Incidents(form, notes);
+export function serveIncidents(article: HTMLElement, record: AttemptRecord): void {
+  for (const form of article.querySelectorAll<HTMLFormElement>("form[data-incidents]")) new Incidents(form, record);
 }

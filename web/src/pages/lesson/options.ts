@@ -2,10 +2,9 @@
 
 import { h } from "../../base/dom/dom";
 import { icon } from "../../drawing/draw/icon";
+import type { Choice } from "./record";
+import { dontKnow, type LessonAttempt } from "./stored-attempts";
 import { say, told } from "./words";
-
-/** The value of the option that stands for not knowing. */
-export const unknown = "?";
 
 export interface Wording {
   /** Beside the reader's own option, and beside the right one. */
@@ -52,7 +51,7 @@ export class Options {
   /** The branch that the chosen option runs, where options have their own; who knows of none sees that of the right one. */
   get branch(): string | undefined {
     const { right, inputs } = this, mine = inputs.find((i) => i.checked);
-    return (mine?.value === unknown ? right : mine)?.dataset["branch"];
+    return (mine?.value === dontKnow ? right : mine)?.dataset["branch"];
   }
 
   get right(): HTMLInputElement | undefined {
@@ -63,11 +62,21 @@ export class Options {
     return this.right?.checked ?? false;
   }
 
+  get choices(): Choice[] {
+    const { right } = this;
+    return this.inputs.map((input) => ({ value: input.value, right: input === right }));
+  }
+
+  /** The chosen option, for the record. */
+  get attempt(): LessonAttempt {
+    return { own: true, outcome: this.isRight ? "right" : "wrong", answer: this.value };
+  }
+
   /** What is so, by its letter, and whether it was chosen. */
   get verdict(): string {
     const right = this.letter(this.right), letter = this.letter(this.inputs.find((i) => i.checked));
     if (this.isRight) return say("isSo", { letter });
-    return this.value === unknown ? say("unknown", { right }) : say("isNotSo", { letter, right });
+    return this.value === dontKnow ? say("unknown", { right }) : say("isNotSo", { letter, right });
   }
 
   /** A letter for each, by which its answer names it. */
@@ -85,7 +94,7 @@ export class Options {
       input.disabled = true;
       if (!label) continue;
       label.classList.toggle("right", input === right);
-      label.classList.toggle("wrong", input === mine && input !== right && input.value !== unknown);
+      label.classList.toggle("wrong", input === mine && input !== right && input.value !== dontKnow);
       const sign = label.querySelector(".ql-letter");
       const tag = [input === mine ? wording.mine : "", input === right ? wording.right : ""].filter(Boolean).join(" · ");
       if (tag) label.append(h("small", { class: "tag" }, tag));
@@ -141,7 +150,7 @@ export class Options {
   #dress(input: HTMLInputElement, i: number): void {
     const label = input.closest("label");
     if (!label) return;
-    const letter = input.value === unknown ? "?" : String.fromCharCode(65 + i);
+    const letter = input.value === dontKnow ? "?" : String.fromCharCode(65 + i);
     label.dataset["letter"] = letter;
     // The page may have put the letter there already, for those without a script.
     if (!label.querySelector(".ql-letter")) label.prepend(h("span", { class: "ql-letter", "aria-hidden": "true" }, letter));

@@ -6,9 +6,9 @@ import type { Conductor } from "../../assembly/element/conductor";
 import { h } from "../../base/dom/dom";
 import { icon } from "../../drawing/draw/icon";
 import { alive, attend, branchOf, handOver, inView, labFor, reveal, revealFigure, type Lab } from "./figures";
-import type { Notes } from "../page/kept";
 import { MoveOn } from "./move-on";
 import { Options } from "./options";
+import type { AttemptRecord } from "./record";
 import { say, told } from "./words";
 
 type Stage = "asked" | "running" | "seen" | "answered";
@@ -27,10 +27,9 @@ export class Prediction {
 
   constructor(
     readonly form: HTMLFormElement,
-    private readonly notes: Notes,
+    private readonly record: AttemptRecord,
     /** Called when a figure's gates may have changed. */
     private readonly gates: (lab: Lab) => void,
-    private readonly finished: () => void,
   ) {
     this.#name = `predict-${form.dataset["predict"] ?? ""}`;
     this.#lab = labFor(form);
@@ -46,11 +45,12 @@ export class Prediction {
     this.#ask.controls.classList.add("ql-ctl");
     this.#ask.controls.append(this.#run, this.#again, this.#ask.status);
     form.addEventListener("submit", (e) => e.preventDefault());
-    this.#ask.value = notes.get(this.#name);
-    this.#show();
-    const was = notes.get(`${this.#name}-saw`);
-    const isCurrent = this.#saw?.inputs.some((input) => input.value === was) ?? true; // false if that option has been revised since
-    if (was !== undefined && isCurrent && this.#ask.value !== undefined) this.#remember(was);
+    for (const id of [this.#name, `${this.#name}-saw`]) record.follow(id, () => {
+      if (this.#stage === "running" || this.#stage === "seen") return;
+      this.#clear();
+      this.#restore();
+    });
+    this.#restore();
   }
 
   get lab(): Lab | undefined {
@@ -62,8 +62,15 @@ export class Prediction {
     return this.#stage === "asked";
   }
 
-  get done(): boolean {
+  /** Whether it shows its answer. */
+  get answered(): boolean {
     return this.#stage === "answered";
+  }
+
+  /** Whether it has ever been answered, with its follow-up. */
+  get done(): boolean {
+    const ids = this.#saw ? [this.#name, `${this.#name}-saw`] : [this.#name];
+    return ids.every((id) => this.record.of(id).some((a) => !a.pending));
   }
 
   /** The moment that its figure may not be seen past now. */
@@ -112,7 +119,7 @@ export class Prediction {
   }
 
   #chosen(): void {
-    this.notes.set(this.#name, this.#ask.value);
+    this.record.add(this.#name, { ...this.#ask.attempt, outcome: "unknown", pending: true });
     this.#ask.status.textContent = "";
     this.#show();
   }
@@ -165,13 +172,14 @@ export class Prediction {
 
   #answer(): void {
     const saw = this.#saw;
-    if (saw) this.notes.set(`${this.#name}-saw`, saw.value);
-    const said = this.#told();
-    this.#ask.status.textContent = `${this.#ask.verdict} ${this.#explain ? say("explained") : ""}`;
+    this.record.add(this.#name, this.#ask.attempt);
+    if (saw) this.record.add(`${this.#name}-saw`, saw.attempt);
+    const said = this.#told(), outdone = (id: string, options?: Options): boolean => !!options && !options.isRight && this.record.best(id, options.choices)?.outcome === "right";
+    const counts = outdone(this.#name, this.#ask) || outdone(`${this.#name}-saw`, saw);
+    this.#ask.status.textContent = [this.#ask.verdict, counts && say("rightCounts"), this.#explain && say("explained")].filter(Boolean).join(" ");
     const result = said ?? this.form;
     this.#moveOn.withdraw();
     if (this.#attended) this.#moveOn.offer(saw ? undefined : this.#lab, result, say("toAnswer"), () => attend(result));
-    this.finished();
   }
 
   /** Answers both questions and opens what follows. Gives the answer to what was predicted. */
@@ -189,17 +197,19 @@ export class Prediction {
     return said;
   }
 
-  // A reader who comes back finds it as it was left.
-  #remember(was: string): void {
-    if (this.#saw) this.#saw.value = was;
+  /** Shows the answers that count. */
+  #restore(): void {
+    const guess = this.record.best(this.#name, this.#ask.choices), saw = this.#saw, seen = saw && this.record.best(`${this.#name}-saw`, saw.choices);
+    this.#ask.value = guess?.answer;
+    this.#show();
+    if (!guess || guess.pending || (saw && !seen)) return;
+    if (saw) saw.value = seen?.answer;
     this.#told();
     this.#ask.status.textContent = this.#ask.verdict;
   }
 
-  #reset(): void {
+  #clear(): void {
     this.#moveOn.withdraw();
-    this.notes.set(this.#name, undefined);
-    this.notes.set(`${this.#name}-saw`, undefined);
     this.#stage = "asked";
     this.form.classList.remove("saying");
     for (const options of [this.#ask, this.#saw]) options?.reset();
@@ -207,6 +217,10 @@ export class Prediction {
     if (this.#explain) this.#explain.hidden = true;
     this.#ask.status.textContent = "";
     if (this.#lab) this.gates(this.#lab);
+  }
+
+  #reset(): void {
+    this.#clear();
     const first = this.#first, lab = this.#lab;
     if (lab) handOver(lab, "returned");
     if (first !== undefined) void lab?.conductor?.show(first, lab.hasAttribute("curtain") ? {} : { branch: this.form.dataset["branch"] ?? branchOf(lab) });

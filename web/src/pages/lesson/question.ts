@@ -3,8 +3,9 @@
 import { h } from "../../base/dom/dom";
 import { icon } from "../../drawing/draw/icon";
 import { attend } from "./figures";
-import type { Notes } from "../page/kept";
 import { Options } from "./options";
+import type { AttemptRecord } from "./record";
+import type { LessonAttempt } from "./stored-attempts";
 import { say } from "./words";
 
 export class Question {
@@ -12,13 +13,10 @@ export class Question {
   readonly #name: string;
   readonly #go = h("button", { type: "submit", class: "ql-b main" }, say("answer"));
   readonly #again = h("button", { type: "button", class: "ql-b quiet", hidden: true, click: () => this.#reset() }, icon("restart"), say("answerAgain"));
-  done = false;
+  /** Whether it shows an answer. */
+  #answered = false;
 
-  constructor(
-    form: HTMLFormElement,
-    private readonly notes: Notes,
-    private readonly finished: () => void,
-  ) {
+  constructor(form: HTMLFormElement, private readonly record: AttemptRecord) {
     this.#name = `question-${form.dataset["question"] ?? ""}`;
     this.#options = new Options(form.querySelector<HTMLElement>("fieldset") ?? form, () => this.#show());
     this.#options.controls.classList.add("ql-ctl");
@@ -27,10 +25,23 @@ export class Question {
       e.preventDefault();
       this.#submit();
     });
-    // A saved answer selects nothing if that option has been revised since.
-    this.#options.value = notes.get(this.#name);
+    record.follow(this.#name, () => this.#restore());
+    this.#restore();
+  }
+
+  get done(): boolean {
+    return this.#best !== undefined;
+  }
+
+  get #best(): LessonAttempt | undefined {
+    return this.record.best(this.#name, this.#options.choices);
+  }
+
+  /** Shows the answer that counts. */
+  #restore(): void {
+    this.#clear();
+    this.#options.value = this.#best?.answer;
     if (this.#options.value !== undefined) this.#answer();
-    this.#show();
   }
 
   #submit(): void {
@@ -40,32 +51,35 @@ export class Question {
       this.#options.inputs[0]?.focus();
       return;
     }
-    this.notes.set(this.#name, value);
+    this.record.add(this.#name, this.#options.attempt);
     const said = this.#answer();
     if (said) attend(said);
-    this.finished();
   }
 
   #answer(): HTMLElement | undefined {
-    this.done = true;
+    this.#answered = true;
     const options = this.#options, said = options.answer({ mine: say("yourAnswer"), right: say("rightAnswer") });
-    options.status.textContent = options.verdict;
+    options.status.textContent = !options.isRight && this.#best?.outcome === "right" ? `${options.verdict} ${say("rightCounts")}` : options.verdict;
     this.#show();
     return said;
   }
 
-  #reset(): void {
-    this.done = false;
-    this.notes.set(this.#name, undefined);
+  #clear(): void {
+    this.#answered = false;
     this.#options.reset();
     this.#options.status.textContent = "";
     this.#show();
+  }
+
+  #reset(): void {
+    this.#clear();
+    this.#options.status.textContent = say(this.#best?.outcome === "right" ? "rightCounts" : "earlierCounts");
     this.#options.inputs[0]?.focus();
   }
 
   #show(): void {
-    this.#go.hidden = this.done;
-    this.#again.hidden = !this.done;
+    this.#go.hidden = this.#answered;
+    this.#again.hidden = !this.#answered;
     if (this.#options.value === undefined) this.#go.setAttribute("aria-disabled", "true");
     else this.#go.removeAttribute("aria-disabled");
   }

@@ -39,9 +39,6 @@ export interface Submission {
 
 const version = 1;
 
-/** Choices that are not options. */
-export const dontKnow = "?", impossible = "impossible";
-
 export const itemsOf = (spec: string): readonly Item[] => (JSON.parse(spec) as { items: Item[] }).items;
 
 export const wordingOf = ({ wordings }: Item, language: string): Wording => wordings.find((w) => w.language === language) ?? wordings[0];

@@ -44,6 +44,8 @@ const english = {
   others: { one: "Explanation of the other answer", other: "Explanations of the other answers" },
   answer: "Check answer",
   answerAgain: "Try again",
+  rightCounts: "Your earlier correct answer counts.",
+  earlierCounts: "Your earlier answer counts until you check another.",
   explained: "The explanation is now shown.",
 
   startAgain: "Start over",
@@ -86,8 +88,11 @@ const english = {
   proved: "Correct: no run under these rules reaches the goal.",
   notProved: "It can be done. Here is the shortest known solution.",
   showRun: "Play that run",
-  solved: { one: "You used {n} action.", other: "You used {n} actions." },
   best: { one: "Your best: {n} action", other: "Your best: {n} actions" },
+  solvedBefore: "You have solved this.",
+  claimed: "You correctly said that it can’t be done.",
+  replayBest: "Replay your solution",
+  figureMissing: "The challenge didn’t load. Check your connection, and reload the page.",
 } as const satisfies Record<string, string | Plural>;
 
 type Catalogue = typeof english;
