@@ -58,7 +58,7 @@ func TestAPracticeInterviewRunsFromStartToReview(t *testing.T) {
 	p.must("opening it focuses the answer field instead", `!document.querySelector('[data-model]').open && document.activeElement.id === 'sentence'`)
 	p.insert("It depends.")
 	p.until("the answer is entered", `document.querySelector('[data-sentence]').value === 'It depends.'`)
-	p.press(kb.Tab, kb.Enter)
+	p.press(kb.Tab, kb.Tab, kb.Enter) // past Earlier versions
 	p.until("the model answer opens", `document.querySelector('[data-model]').open`)
 
 	p.run(`const k = JSON.parse(localStorage.getItem('ql-practice')); k.began -= 20.5 * 60000; localStorage.setItem('ql-practice', JSON.stringify(k))`)
