@@ -1,5 +1,6 @@
 // Checks the record of attempts, the submissions and practice results that come from it, and what earlier releases stored.
 
+import { Shelf } from "../../src/pages/assignments/student/shelf";
 import { begin, end, practice } from "../../src/pages/interview/practice";
 import { noteParts, resultOf } from "../../src/pages/interview/result";
 import { LessonAnswers, sentence } from "../../src/pages/lesson/answers";
@@ -144,6 +145,16 @@ function replacing(): void {
   same("deleting", [...profile.items.keys()].sort(), ["ql-draft:lesson/xy#exercise-1", "ql-progress"]);
 }
 
+function signingOutTwice(): void {
+  const profile = new Profile(), shelf = new Shelf("Ada", "lesson/x", profile.tab());
+  for (const id of ["question-1", "question-2"]) {
+    choose(open(profile), id, "B");
+    shelf.put({});
+  }
+  shelf.take();
+  same("the attempts of both visits", handedIn(assigned(profile)), ["question-1=B", "question-2=B"]);
+}
+
 function practiceOutcomes(): void {
   const steps: Record<string, (answers: LessonAnswers) => unknown> = {
     claim: (a) => challenge(a).claim(), read: (a) => challenge(a).shown(), watch: (a) => watch(challenge(a)),
@@ -202,6 +213,7 @@ questions();
 tabsAndRefusals();
 earlierReleases();
 replacing();
+signingOutTwice();
 practiceOutcomes();
 practiceRounds();
 earlierPractice();

@@ -43,6 +43,14 @@ function moveDrafts(storage: Storage, from: string, to?: string): void {
   }
 }
 
+/** Two copies of a lesson's or an exercise's notes as one. It has the attempts of both, and otherwise prefers the shelved notes. */
+function merged(shelved: string, newer: string): string {
+  const [a, b] = [shelved, newer].map((text) => Object(JSON.parse(text)) as { attempts?: Record<string, unknown[]> });
+  const ids = Object.keys({ ...a?.attempts, ...b?.attempts });
+  const attempts = Object.fromEntries(ids.map((id) => [id, [a, b].flatMap((notes) => notes?.attempts?.[id] ?? [])]));
+  return JSON.stringify({ ...b, ...a, ...(ids.length > 0 && { attempts }) });
+}
+
 /** One student's hidden copy of one work. */
 export class Shelf {
   readonly #key: string;
@@ -77,7 +85,7 @@ export class Shelf {
       // If the student hasn't opened the assignment since they last signed out, the shelf still has their work from then.
       if (shelved) moveDrafts(storage, this.#subject, this.work);
       moveDrafts(storage, this.work, this.#subject);
-      const both = shelved?.notes?.startsWith("{") && notes ? JSON.stringify({ ...JSON.parse(notes), ...JSON.parse(shelved.notes) }) : (shelved?.notes ?? notes);
+      const both = shelved?.notes?.startsWith("{") && notes ? merged(shelved.notes, notes) : (shelved?.notes ?? notes);
       const progress = { ...this.#swapProgress(storage, undefined), ...shelved?.progress };
       storage.setItem(this.#key, JSON.stringify({ bases: { ...bases, ...shelved?.bases }, notes: both, progress } satisfies Rest));
     });
