@@ -2,7 +2,7 @@
 
 export const enum Words {
   needsLink = "Students: your teacher will give you a link when the work is over. Teachers: open or paste the author link, which the server prints when it starts. On a hosted site, ask its administrator.",
-  planNeedsLink = "This plan’s answers need the author link, which the server prints when it starts. On a hosted site, ask its administrator. Without it, you mark each correct answer yourself.",
+  planNeedsLink = "This plan’s answers need the author link, which the server prints when it starts. On a hosted site, ask its administrator. Without it, the polls won’t know which option is correct.",
   link = "Link to the answers",
   open = "Open",
   withoutAnswers = "Start without answers",
