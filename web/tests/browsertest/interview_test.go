@@ -98,7 +98,7 @@ func TestAWatchedSampleAndAMissedPartAreWrongInAReviewThatStays(t *testing.T) {
 	p.run(lessonHelpers)
 	p.click(`does(challenge(0), 'It can’t be done')`)
 	p.click(`does(challenge(0), 'Play that run')`)
-	p.until("the sample plays", `tried(0)?.conductor?.playing`)
+	p.until("the sample plays past its actions", `(tried(0)?.conductor?.playing || verdict(0)) && challenge(0).innerText.includes('2 actions so far')`)
 	p.run(`toTheEnd(0).click()`)
 	p.until("it reaches the goal", `verdict(0)?.matches('.watched')`)
 	p.run(`const s = document.querySelector('[data-sentence]'); s.value = 'Ask around.'; s.dispatchEvent(new Event('input'))`)

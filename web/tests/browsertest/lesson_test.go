@@ -420,7 +420,7 @@ func TestThatItCantBeDoneIsAnAnswer(t *testing.T) {
 	p.click(`does(challenge(0), 'It can’t be done')`)
 	p.until("a wrong one is answered", `verdict(0)?.innerText.includes('can be done')`)
 	p.click(`does(challenge(0), 'Play that run')`)
-	p.until("the shortest run is done in the figure", `tried(0)?.conductor?.text.includes('crash n1') && tried(0).conductor.playing`)
+	p.until("the shortest run is done in the figure", `tried(0)?.conductor?.text.includes('crash n1') && (tried(0).conductor.playing || verdict(0)) && chips(0).includes('none left')`)
 	p.run(`toTheEnd(0).click()`)
 	p.until("watching it earns nothing", `verdict(0)?.innerText.includes('doesn’t count as yours') && !challenge(0).innerText.includes('Your best')`)
 	p.click(`verdict(0).querySelector('button')`)
