@@ -122,6 +122,9 @@ func TestAWatchedSampleAndAMissedPartAreWrongInAReviewThatStays(t *testing.T) {
 	p.run(`const s = document.querySelector('[data-sentence]'); s.value = ''; s.dispatchEvent(new Event('input'))`)
 	p.click(`document.querySelector('.ql-field-versions button')`)
 	p.until("it is an earlier version", `document.querySelector('.ql-versions pre')?.textContent.trim() === 'Ask around.'`)
+	p.run(`document.querySelector('.ql-versions').close(); Storage.prototype.setItem = () => { throw new DOMException('no', 'QuotaExceededError') };
+		const field = document.querySelector('[data-sentence]'); field.value = 'No room.'; field.dispatchEvent(new Event('input'))`)
+	p.until("a sentence that can't be stored is reported", `document.querySelector('.ql-unsaved')`)
 	p.do(chromedp.Navigate(site + "/interview/practice"))
 	p.until("the review is the same", review+` === `+text(before))
 }

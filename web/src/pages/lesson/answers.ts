@@ -172,11 +172,5 @@ export class LessonAnswers {
   }
 }
 
-const shared = new WeakMap<AttemptRecord, LessonAnswers>();
-
-/** A page's one LessonAnswers. */
-export function answersOf(record: AttemptRecord): LessonAnswers {
-  const answers = shared.get(record) ?? new LessonAnswers(record);
-  shared.set(record, answers);
-  return answers;
-}
+/** A page's one LessonAnswers, which its scripts find on its record. */
+export const answersOf = (record: AttemptRecord & { answers?: LessonAnswers }): LessonAnswers => (record.answers ??= new LessonAnswers(record));

@@ -82,11 +82,6 @@ export class AttemptRecord {
   }
 }
 
-const records = new WeakMap<object, AttemptRecord>();
-
-/** A page's one record. Its scripts share it, so that they also share what the browser refused to store. */
-export function recordOf(article: HTMLElement): AttemptRecord {
-  const record = records.get(article) ?? new AttemptRecord(new Notes(article.dataset["lesson"] ?? ""));
-  records.set(article, record);
-  return record;
-}
+/** A page's one record. An interview question's two scripts are bundled apart, so they find it on the element. */
+export const recordOf = (article: HTMLElement & { record?: AttemptRecord }): AttemptRecord =>
+  (article.record ??= new AttemptRecord(new Notes(article.dataset["lesson"] ?? "")));
