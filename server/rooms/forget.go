@@ -132,7 +132,7 @@ func (r *room) eraseLater(p int) {
 	for c := range r.tries.said {
 		delete(r.tries.said[c], p)
 		delete(r.tries.due[c], p)
-		r.tries.setSize(c, p, 0)
+		r.tries.setSizes(c, p, textSizes{})
 	}
 	r.working.Go(func() {
 		select {

@@ -99,6 +99,7 @@ func (h *Rooms) serve(s *socket) {
 		}
 		s.bye(no.code, no.say, no.after)
 	} else {
+		s.tellSolutions()
 		s.listen()
 		s.bye(0, "", 0)
 		s.room.part(s)

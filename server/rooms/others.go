@@ -22,11 +22,12 @@ type word struct {
 	P       int             `json:"p,omitempty"`       // whom it is about
 	C       int             `json:"c,omitempty"`       // the challenge of Attempt
 	Attempt *wire.Attempt   `json:"attempt,omitempty"` // what somebody says of his
-	Bytes   int             `json:"bytes,omitempty"`   // of that attempt's text
 	Hash    *wire.Hash      `json:"hash,omitempty"`    // what P has computed
 	Door    *codeChange     `json:"door,omitempty"`    // has changed
 	Plan    bool            `json:"plan,omitempty"`    // the class plan has changed
 	Recheck bool            `json:"recheck,omitempty"` // the roster of the meeting's class has changed
+
+	textSizes // of Attempt
 }
 
 // A claim says that participant P has a connection, known by its lot, at the server that says so.
@@ -117,7 +118,7 @@ func (h *Rooms) hear(id, from string, text []byte) {
 	case w.Q > 0:
 		r.hasVoted(w.Q, w.P)
 	case w.Attempt != nil:
-		r.hasTried(w.C, *w.Attempt, w.Bytes)
+		r.hasTried(w.C, *w.Attempt, w.textSizes)
 	case w.Hash != nil:
 		r.compare(w.P, *w.Hash)
 	default:

@@ -203,7 +203,7 @@ func TestTheTeacherSeesHowFarEverybodyIsAndOpensAnAttempt(t *testing.T) {
 	ben.has(4)
 	ben.say(wire.Try{M: "try", C: 1, Text: sample + "at 1ms crash n1\n", Acts: 1, Goal: true})
 	ben.hear("ok")
-	if f := teacher.hear("tries"); !strings.Contains(string(f.text), `"c":1,"t":[{"p":2,"acts":1,"goal":true}]`) {
+	if f := teacher.hear("tries"); !strings.Contains(string(f.text), `"c":1,"t":[{"p":2,"acts":1,"goal":true,"digest":"`) {
 		t.Errorf("%s", f.text)
 	}
 	back := s.enter(pass) // the teacher comes again, and is told again

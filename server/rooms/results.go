@@ -55,13 +55,13 @@ func (h *Rooms) results(ctx context.Context, from string, pass wire.Pass) (wire.
 	if challenges == 0 {
 		return all, nil
 	}
-	attempts, err := r.storedAttempts(ctx)
+	attempts, err := r.storedAttempts(ctx, "*")
 	if err != nil {
 		return wire.Results{}, err
 	}
 	for _, a := range attempts {
-		if a.C <= challenges && listed(a.P) {
-			all.Attempts = append(all.Attempts, a.AttemptResult)
+		if a.c <= challenges && listed(a.P) {
+			all.Attempts = append(all.Attempts, wire.AttemptResult{C: a.c, Attempt: a.Attempt, Tries: a.Tries})
 		}
 	}
 	slices.SortFunc(all.Attempts, func(a, b wire.AttemptResult) int { return cmp.Or(a.C-b.C, a.P-b.P) })
@@ -91,7 +91,7 @@ func (h *Rooms) attempt(ctx context.Context, from string, a wire.AttemptRequest)
 	if err != nil {
 		return wire.Tried{}, err
 	}
-	tried, err := r.readAttempt(ctx, a.C, a.P)
+	tried, err := r.readAttempt(ctx, a.C, a.P, a.Digest)
 	if err == errNoAttempt {
 		err = refused(http.StatusNotFound, string(roomlog.Malformed), "%s", noAttempt)
 	}

@@ -31,6 +31,7 @@
 //	votes.go     answers to questions, counted once these are closed
 //	written.go   written answers that a teacher reviews
 //	tries.go     attempts at challenges
+//	attempts.go  how those are stored
 //	results.go   what a teacher reads about students
 //	forget.go    deleting one student's data
 //	hashes.go    who computes something else than most

@@ -208,7 +208,7 @@ func TestAttemptsCountTowardARoomsTextAcrossARestart(t *testing.T) {
 		for challenge := 1; challenge <= 100 && err == nil; challenge++ {
 			try := wire.Try{C: challenge, Text: strings.Repeat("x", 16_000)}
 			if r.mayTry(p, try).Reason == "" {
-				err = r.keepTry(t.Context(), &socket{p: p}, try, wire.Attempt{P: p})
+				_, err = r.keepTry(t.Context(), p, try)
 				stored += len(try.Text)
 			}
 		}

@@ -2,16 +2,11 @@ package rooms
 
 import (
 	"context"
-	"encoding/hex"
-	"encoding/json"
-	"errors"
-	"fmt"
 	"log/slog"
-	"strings"
+	"strconv"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/play/roomlog"
-	"quorumlab/server/rooms/journal"
 	"quorumlab/server/rooms/wire"
 )
 
@@ -21,25 +16,18 @@ type tries struct {
 	said map[int]map[int]wire.Attempt // by challenge and participant
 	due  map[int]map[int]bool         // what those who teach have not heard yet
 
-	sizes map[string]int // of the stored texts, by tryName
-	total int            // the sum of sizes
+	sizes map[[2]int]textSizes // by challenge and participant
+	total int                  // the sum of sizes
 }
 
 func newTries() tries {
-	return tries{said: map[int]map[int]wire.Attempt{}, due: map[int]map[int]bool{}, sizes: map[string]int{}}
+	return tries{said: map[int]map[int]wire.Attempt{}, due: map[int]map[int]bool{}, sizes: map[[2]int]textSizes{}}
 }
 
-func (t *tries) setSize(c, p, bytes int) {
-	t.total += bytes - t.sizes[tryName(c, p)]
-	t.sizes[tryName(c, p)] = bytes
-}
-
-func tryName(c, p int) string     { return fmt.Sprintf("try.%d.%d", c, p) }
-func attemptName(c, p int) string { return fmt.Sprintf("attempt.%d.%d", c, p) }
-
-// attemptsOf matches the documents of all of a participant's attempts.
-func attemptsOf(p int) []string {
-	return []string{fmt.Sprintf("try.*.%d", p), fmt.Sprintf("attempt.*.%d", p)}
+func (t *tries) setSizes(c, p int, now textSizes) {
+	was := t.sizes[[2]int{c, p}]
+	t.total += now.Bytes + now.SolutionBytes - was.Bytes - was.SolutionBytes
+	t.sizes[[2]int{c, p}] = now
 }
 
 // try keeps an attempt so far.
@@ -47,21 +35,28 @@ func (s *socket) try(t wire.Try) {
 	if !s.mayKeep(wire.No{C: t.C}) {
 		return
 	}
-	a := wire.Attempt{P: s.p, Acts: t.Acts, Goal: t.Goal}
-	if !s.kept(wire.No{C: t.C}, s.room.mayTry(s.p, t), func(ctx context.Context) error { return s.room.keepTry(ctx, s, t, a) }) {
+	var stored summary
+	keep := func(ctx context.Context) (err error) {
+		stored, err = s.room.keepTry(ctx, s.p, t)
+		return err
+	}
+	if !s.kept(wire.No{C: t.C}, s.room.mayTry(s.p, t), keep) {
 		return
 	}
 	s.room.mu.Lock()
 	defer s.room.mu.Unlock()
-	s.room.hasTried(t.C, a, len(t.Text))
-	s.room.tellOthers(word{C: t.C, Attempt: &a, Bytes: len(t.Text)})
+	s.room.hasTried(t.C, stored.Attempt, stored.textSizes)
+	s.room.tellOthers(word{C: t.C, Attempt: &stored.Attempt, textSizes: stored.textSizes})
 }
 
 // mayTry refuses an attempt, or reserves its share of the room's text.
 func (r *room) mayTry(p int, t wire.Try) roomlog.Void {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	growth := len(t.Text) - r.tries.sizes[tryName(t.C, p)]
+	sizes, growth := r.tries.sizes[[2]int{t.C, p}], len(t.Text)
+	if !t.Earlier && !r.tries.said[t.C][p].Goal { // only then is the latest attempt's space freed
+		growth -= sizes.Bytes
+	}
 	full := r.space(len(t.Text))
 	switch {
 	case r.sentOut(p):
@@ -75,57 +70,12 @@ func (r *room) mayTry(p int, t wire.Try) roomlog.Void {
 	case growth > 0 && r.textBytes() > attemptsLimit:
 		return roomlog.Void{Reason: roomlog.Limit, Say: "This room is too full to save more attempts: it holds 4 MB. Ask your teacher to create a new room."}
 	}
-	r.tries.setSize(t.C, p, len(t.Text))
+	sizes.Bytes += growth
+	r.tries.setSizes(t.C, p, sizes)
 	return roomlog.Void{}
 }
 
-// keepTry stores an attempt's text, and then its summary.
-func (r *room) keepTry(ctx context.Context, s *socket, t wire.Try, a wire.Attempt) error {
-	var was summary
-	text, err := r.journal.Rooms().Get(ctx, r.id, attemptName(t.C, s.p))
-	if err == nil {
-		err = json.Unmarshal(text, &was)
-	}
-	if err == nil {
-		text, err = r.journal.Rooms().Get(ctx, r.id, tryName(t.C, s.p))
-	}
-	if err != nil && !errors.Is(err, journal.ErrNothing) {
-		return err
-	}
-	if text, err = json.Marshal(was.next(a, string(text), t.Text)); err != nil {
-		return err
-	}
-	documents := r.journal.Rooms()
-	return documents.Update(ctx, r.id, func(ctx context.Context) error {
-		return errors.Join(documents.Put(ctx, r.id, tryName(t.C, s.p), []byte(t.Text)), documents.Put(ctx, r.id, attemptName(t.C, s.p), text))
-	})
-}
-
-// A summary is the document that describes an attempt. Earlier releases stored only the Attempt.
-type summary struct {
-	wire.Attempt
-	Tries  int    `json:"tries,omitempty"`
-	Undone bool   `json:"undone,omitempty"` // actions were taken back, so the next one begins a new try
-	Digest string `json:"digest,omitempty"`
-	Bytes  int    `json:"bytes,omitempty"` // of the text
-}
-
-// next returns the summary once the attempt's text has changed from before to after.
-func (s summary) next(a wire.Attempt, before, after string) summary {
-	s.Attempt, s.Tries, s.Digest = a, max(s.Tries, 1), hex.EncodeToString(hashed(after)[:8])
-	s.Bytes = len(after)
-	extends := func(long, short string) bool { return short == "" || strings.HasPrefix(long, short+"\n") }
-	switch {
-	case after == before:
-	case extends(before, after):
-		s.Undone = true
-	case s.Undone || !extends(after, before):
-		s.Tries, s.Undone = s.Tries+1, false
-	}
-	return s
-}
-
-func (r *room) hasTried(c int, a wire.Attempt, bytes int) {
+func (r *room) hasTried(c int, a wire.Attempt, sizes textSizes) {
 	if r.deleted(a.P) {
 		return
 	}
@@ -136,7 +86,7 @@ func (r *room) hasTried(c int, a wire.Attempt, bytes int) {
 		r.tries.due[c] = map[int]bool{}
 	}
 	r.tries.said[c][a.P], r.tries.due[c][a.P] = a, true
-	r.tries.setSize(c, a.P, bytes)
+	r.tries.setSizes(c, a.P, sizes)
 	r.rouse()
 }
 
@@ -173,7 +123,7 @@ func (s *socket) open(o wire.Open) {
 	}
 	ctx, cancel := s.patient()
 	defer cancel()
-	tried, err := s.room.readAttempt(ctx, o.C, o.P)
+	tried, err := s.room.readAttempt(ctx, o.C, o.P, o.Digest)
 	switch {
 	case err == errNoAttempt:
 		s.refuse(wire.No{C: o.C, Code: string(roomlog.Malformed), Say: noAttempt})
@@ -184,19 +134,31 @@ func (s *socket) open(o wire.Open) {
 	}
 }
 
-const noAttempt = "This attempt does not exist."
-
-var errNoAttempt = errors.New("attempt not found")
-
-// readAttempt returns participant p's attempt at challenge c, or errNoAttempt.
-func (r *room) readAttempt(ctx context.Context, c, p int) (wire.Tried, error) {
-	text, err := r.journal.Rooms().Get(ctx, r.id, tryName(max(c, 0), max(p, 0)))
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	if errors.Is(err, journal.ErrNothing) || r.deleted(p) {
-		return wire.Tried{}, errNoAttempt
+// tellSolutions gives a participant their own solutions, which this device may not have.
+func (s *socket) tellSolutions() {
+	s.room.mu.Lock()
+	challenges := len(s.room.fold.Challenges())
+	s.room.mu.Unlock()
+	if s.p == 0 || challenges == 0 {
+		return
 	}
-	return wire.Tried{M: "tried", C: c, P: p, Text: string(text)}, err
+	ctx, cancel := s.patient()
+	defer cancel()
+	all, failed := s.room.storedAttempts(ctx, strconv.Itoa(s.p))
+	for _, a := range all {
+		digest, ok := a.shortestClaim()
+		if !ok {
+			continue
+		}
+		if tried, err := s.room.readAttempt(ctx, a.c, s.p, digest); err == nil {
+			s.say(wire.Solved{M: "solved", C: a.c, Text: tried.Text})
+		} else if err != errNoAttempt {
+			failed = err
+		}
+	}
+	if s.ctx.Err() == nil {
+		s.hub.warn("rooms: failed to read a student's solutions", failed)
+	}
 }
 
 // recall reads what is kept of attempts, and who has answered open questions.
@@ -222,36 +184,13 @@ func (r *room) recall() {
 	if challenges == 0 {
 		return
 	}
-	all, err := r.storedAttempts(r.ctx)
+	all, err := r.storedAttempts(r.ctx, "*")
 	if err != nil {
 		r.Log.Warn("rooms: failed to read attempts", slog.String("room", r.id), slog.String("error", engine.Plain(err.Error())))
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for _, a := range all {
-		r.hasTried(a.C, a.Attempt, a.bytes)
+		r.hasTried(a.c, a.Attempt, a.textSizes)
 	}
-}
-
-type storedAttempt struct {
-	wire.AttemptResult
-	bytes int
-}
-
-// storedAttempts reads the summary of every attempt. After an error, it returns those read so far.
-func (r *room) storedAttempts(ctx context.Context) (all []storedAttempt, _ error) {
-	documents, err := r.journal.Rooms().All(ctx, r.id, "attempt.*.*")
-	for _, d := range documents {
-		var c int
-		var s summary
-		_, err := fmt.Sscanf(strings.TrimPrefix(d.Name, "attempt."), "%d", &c)
-		if err == nil {
-			err = json.Unmarshal(d.Text, &s)
-		}
-		if err != nil {
-			return all, err
-		}
-		all = append(all, storedAttempt{wire.AttemptResult{C: c, Attempt: s.Attempt, Tries: max(s.Tries, 1), Digest: s.Digest}, s.Bytes})
-	}
-	return all, err
 }

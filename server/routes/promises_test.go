@@ -15,7 +15,7 @@ var promises = map[string]string{
 	"Control delivery":    "TestWhoIsAwayFor20SecondsIsAwayInTheLogAndWhoAnswersNoPingIsDropped TestOnlyMeRevokesEveryoneElsesControlOfTheRun",
 	"Poll":                "TestAnAnswerThatIsNoneIsRefusedAndSoIsTheTwentyFirst",
 	"Network vs. clients": "TestATeamCannotExceedItsNetworkBudgetWithConcurrentActions",
-	"Challenge":           "TestTheTeacherSeesHowFarEverybodyIsAndOpensAnAttempt",
+	"Challenge":           "TestTheTeacherSeesHowFarEverybodyIsAndOpensAnAttempt TestASolutionOutlastsLaterAttemptsAndARestart",
 	"Bring everyone here": "TestACodeLeadsToThePageThatShowsTheRoomNow",
 	"End meeting":         "TestARoomThatHasEndedStillGivesItsLog TestAMeetingEndsWithoutItsTeacherAndKeepsItsRoomUntilItIsSaved",
 	"Switch device":       "TestATransferCodeWorksOnceAndRevokesTheOldPass",

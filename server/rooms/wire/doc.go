@@ -71,8 +71,9 @@
 //	POST /rooms/results  Pass                  {"n":93,"ended":true,"people":[{"p":2,"name":"Ben","removed":true}],
 //	                                           "polls":[{"q":1,"named":true,"answers":[{"p":2,"x":"n3"}]},
 //	                                           {"q":2,"written":[{"text":"It waits","count":2}]}],
-//	                                           "attempts":[{"c":1,"p":2,"acts":3,"goal":true,"tries":2,"digest":"…"}]}
-//	POST /rooms/attempt  Pass with c and p     the attempt's text, as the frame tried has it
+//	                                           "attempts":[{"c":1,"p":2,"acts":3,"goal":true,"tries":2,"digest":"…",
+//	                                           "solutions":[{"acts":4,"try":1,"digest":"…"}]}]}
+//	POST /rooms/attempt  Pass with c and p     the latest attempt's text or, with digest, that attempt's, as the frame tried has it
 //	POST /rooms/forget   Pass with p           {}, once student p's data is deleted
 //
 // Only a named poll has answers: those that were counted or, while it is open, the latest of each student who is not removed. A poll is
@@ -85,6 +86,8 @@
 // a teacher who removes the other respondents before closing, or who takes a student's place with a transfer code and guesses their vote.
 //
 // acts and goal are the student's own claims. tries starts at 1, and rises when the student takes actions back and then acts again.
+// They describe the latest attempt. When one with goal is replaced, it joins solutions, and stays there: a student's first four, and up to
+// four more if each is the shortest so far. The attempt that counts is the first shortest of all these that reaches the goal in a replay.
 //
 // /rooms/forget removes the student for good, replaces their name with "Deleted student 7", and purges their votes and attempts. It is safe
 // to repeat, and refuses a teacher. They can join again as a new participant. The log is never rewritten, so until the room expires every
@@ -136,8 +139,9 @@
 //	vote     q x named                   an answer to question q: an option's text, or another where those count; the last one
 //	                                     before the question is closed counts. Repeating that one afterwards gets ok. named: the
 //	                                     voter was told that the poll is named; a named poll refuses a vote without it
-//	try      c text acts goal            an attempt at challenge c so far: the scenario, how many actions, whether the goal is reached
-//	open     c p                         the attempt of participant p, for who teaches
+//	try      c text acts goal            an attempt at challenge c so far: the scenario, how many actions, whether the goal is reached.
+//	         earlier                     earlier: it only joins the solutions, and doesn't replace the latest attempt
+//	open     c p digest                  participant p's latest attempt, or the one with that digest, for who teaches
 //	plan     text                        stores the class plan, for teachers only. The server doesn't interpret the text. Without
 //	                                     text, it asks for the stored plan
 //	here     hand roam b at on apart     a hand that is up, and where one looks when not with the others; apart: most others have
@@ -160,8 +164,9 @@
 //	                                     plan: the plan was not stored or read; with none of them it is about another frame
 //	ok       q c                         the answer to q, or the attempt at c, is kept
 //	votes    q who                       the participants who have answered, to those who teach
-//	tries    c t                         attempts that are new: a list of {p acts goal}, to those who teach
-//	tried    c p text                    what open has asked for
+//	tries    c t                         attempts that are new: a list of {p acts goal digest solutions}, to those who teach
+//	tried    c p digest text             what open has asked for
+//	solved   c text                      after welcome: the participant's own shortest attempt with goal, for each challenge that has one
 //	plan     text                        the stored class plan, to the teacher who asked for it; no text if there is none
 //	planned                              a class plan was stored, to all teachers
 //	who      here                        who is here: a list of {p hand roam b at on apart finds}, all at first and then those of whom

@@ -25,11 +25,14 @@ type (
 		Text string `json:"text"`
 		Acts int    `json:"acts"`
 		Goal bool   `json:"goal,omitempty"`
+
+		Earlier bool `json:"earlier,omitempty"` // it is a solution to keep, and doesn't replace the latest attempt
 	}
 	Open struct {
-		M string `json:"m"`
-		C int    `json:"c"`
-		P int    `json:"p"`
+		M      string `json:"m"`
+		C      int    `json:"c"`
+		P      int    `json:"p"`
+		Digest string `json:"digest,omitempty"` // "" for the latest attempt
 	}
 	Plan struct { // also the server's response to a read
 		M    string `json:"m"`
@@ -111,15 +114,28 @@ type (
 		T []Attempt `json:"t"`
 	}
 	Attempt struct {
-		P    int  `json:"p"`
-		Acts int  `json:"acts,omitempty"`
-		Goal bool `json:"goal,omitempty"`
+		P         int        `json:"p"`
+		Acts      int        `json:"acts,omitempty"`
+		Goal      bool       `json:"goal,omitempty"`
+		Digest    string     `json:"digest,omitempty"`    // changes when the text does
+		Solutions []Solution `json:"solutions,omitempty"` // earlier attempts that are said to reach the goal, oldest first
 	}
-	Tried struct {
+	Solution struct {
+		Acts   int    `json:"acts,omitempty"`
+		Try    int    `json:"try"` // from 1
+		Digest string `json:"digest"`
+	}
+	Solved struct {
 		M    string `json:"m"`
 		C    int    `json:"c"`
-		P    int    `json:"p"`
 		Text string `json:"text"`
+	}
+	Tried struct {
+		M      string `json:"m"`
+		C      int    `json:"c"`
+		P      int    `json:"p"`
+		Digest string `json:"digest,omitempty"` // as in the request
+		Text   string `json:"text"`
 	}
 	Who struct {
 		M    string     `json:"m"`

@@ -37,19 +37,19 @@ type WrittenAnswer struct {
 	Count int    `json:"count"`
 }
 
-// An AttemptResult is a participant's latest attempt at challenge C. Acts and Goal are that participant's own claims.
+// An AttemptResult is a participant's latest attempt at challenge C, with their earlier solutions. All are that participant's own claims.
 type AttemptResult struct {
 	C int `json:"c"`
 	Attempt
-	Tries  int    `json:"tries"`
-	Digest string `json:"digest,omitempty"` // changes when the text does
+	Tries int `json:"tries"`
 }
 
 // An AttemptRequest is the body of POST /rooms/attempt, whose response is a [Tried].
 type AttemptRequest struct {
 	Pass
-	C int `json:"c"`
-	P int `json:"p"`
+	C      int    `json:"c"`
+	P      int    `json:"p"`
+	Digest string `json:"digest,omitempty"` // "" for the latest attempt
 }
 
 // A ForgetRequest is the body of POST /rooms/forget.

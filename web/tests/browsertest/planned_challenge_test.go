@@ -63,6 +63,10 @@ func TestAStudentSolvesAPlannedChallengeByWaitingAndActing(t *testing.T) {
 		}
 	}
 	awaitSolved(teacher, student)
+	student.pressOnPage("Start over")
+	student.until("the solution is kept", `lab.room.trying.acts === 0 && lab.room.trying.kept && document.querySelector('.ql-attempt').innerText.includes('Your solution is saved')`)
+	student.pressOnPage("Replay your solution")
+	student.until("it is replayed", `lab.room.view.frame.challenge?.did === 6`)
 
 	teacher.click(`document.querySelector('.ql-tries button')`)
 	teacher.until("the attempt is at its last action", `lab.room.trying && lab.room.view?.frame.challenge?.did === 6`)

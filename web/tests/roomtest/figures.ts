@@ -1,6 +1,7 @@
 // Tests which run and moment the figures of a room show. The argument names the case.
 
-import type { Done } from "../../src/clients/room-client/model";
+import type { RoomResults } from "../../src/assembly/room/records";
+import type { Done, Pass } from "../../src/clients/room-client/model";
 import { args, expect, run, until } from "./harness/device";
 import { agree, Viewer } from "./harness/viewer";
 
@@ -25,6 +26,14 @@ async function beginAttempt({ room }: Viewer): Promise<void> {
 async function actAlone({ figure }: Viewer, line: string): Promise<void> {
   expect("the attempt's refusal", (await figure.act(line))?.message, undefined);
 }
+
+async function startOver({ room }: Viewer): Promise<void> {
+  room.trying?.commands.restart("");
+  await until("the attempt is empty", () => room.trying?.acts === 0 && room.view?.frame.challenge?.did === 0);
+}
+
+/** What the teacher's list says of participant 2. */
+const listed = ({ room }: Viewer): string => room.challenges[0]?.tries.filter(({ p }) => p === 2).map((t) => `${t.acts} ${t.goal} ${t.checked}`).join() ?? "";
 
 async function goOn({ device, room: { pass } }: Viewer, scenario: string): Promise<void> {
   if (!("secret" in pass)) throw new Error("a screen can't change the scenario");
@@ -117,6 +126,54 @@ const cases: Record<string, () => Promise<void>> = {
     await until("she has won with one action", () => ana.room.trying?.goal && ana.room.trying.acts === 1);
     expect("she has not watched five seconds", (ana.room.view?.t ?? Infinity) < 1_000_000, true);
     await until("the teacher has checked it", () => teacher.room.challenges[0]?.tries.some((t) => t.p === 2 && t.goal && t.checked));
+  },
+
+  // The shortest true solution counts, whatever follows it. Watching one earns nothing.
+  async keptSolution() {
+    const teacher = await Viewer.open({ scenario: election, at: [100_000] }), ana = await teacher.admit("Ana"), ben = await teacher.admit("Ben");
+    const results = (): Promise<RoomResults> => teacher.device.page.records.roomResults(teacher.room.pass as Pass);
+    await succeeds(teacher.room.challenge("crashed n1", "crash=2", 4));
+    await beginAttempt(ana);
+    await actAlone(ana, "crash n2");
+    await actAlone(ana, "crash n1");
+    await startOver(ana); // before the solution is checked or sent
+    await until("her solution is saved, and counts", () => ana.room.attemptAt(1)?.solution?.saved && listed(teacher) === "2 true true");
+
+    ana.device.network.alters = (frame) => (frame.m === "try" ? { ...frame, goal: true } : frame);
+    await actAlone(ana, "crash n3");
+    await until("her shorter, false claim has arrived", async () => (await results()).attempts.some(({ goal, acts }) => goal && acts === 1));
+    await succeeds(ana.room.replaySolution(1));
+    await until("she sees her solution", () => ana.nodes("crashed").join() === "n1,n2");
+    await succeeds(ana.room.try(1));
+    await until("her latest attempt is as she left it", () => ana.nodes("crashed").join() === "n3");
+    await until("the true solution counts", () => listed(teacher) === "2 true true");
+
+    await succeeds(teacher.room.openTry(1, 2));
+    await until("the teacher sees the solution", () => teacher.room.trying?.goal && teacher.nodes("crashed").join() === "n1,n2");
+    await succeeds(teacher.room.present());
+    await until("Ben watches it", () => ben.nodes("crashed").join() === "n1,n2");
+    await beginAttempt(ben);
+    await until("his own attempt starts without it", () => ben.room.view?.frame.challenge?.did === 0 && ben.nodes("crashed").length === 0);
+    expect("whose attempts are stored", (await results()).attempts.map(({ p }) => p), [2]);
+  },
+
+  async solutionOutlastsThePage() {
+    const teacher = await Viewer.open({ scenario: election, at: [100_000] }), ana = await teacher.admit("Ana");
+    await succeeds(teacher.room.challenge("crashed n1", "crash=2", 4));
+    await beginAttempt(ana);
+    await cutOff(ana);
+    await actAlone(ana, "crash n1");
+    await until("the action is stored", () => ana.room.attemptAt(1));
+    expect("the solution before its check", ana.room.attemptAt(1)?.solution, undefined);
+    ana.device.mend();
+    const reloaded = await ana.reload();
+    await until("it counts, although she doesn't open the challenge again", () => listed(teacher) === "1 true true");
+    await beginAttempt(reloaded);
+    await startOver(reloaded);
+    const laptop = await reloaded.switchDevice();
+    await until("her other device has it", () => laptop.room.attemptAt(1)?.solution?.saved);
+    await succeeds(laptop.room.replaySolution(1));
+    await until("she sees it there", () => laptop.nodes("crashed").join() === "n1");
   },
 
   // A figure that differs computes its run again.

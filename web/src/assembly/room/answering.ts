@@ -6,7 +6,7 @@ import { fill, h, setText } from "../../base/dom/dom";
 import { icon, labelOf } from "../../drawing/draw/index";
 import { prose } from "../../model/engine/sentences";
 import { nodeFrame } from "../../model/view/view";
-import { limitsOf, Words as ChallengeWords } from "../../base/words/challenge";
+import { limitsOf, Words as ChallengeWords, youSolved } from "../../base/words/challenge";
 import * as Faces from "../../base/words/faces";
 import { goal } from "../../base/words/player";
 import * as Say from "../../base/words/seat";
@@ -103,9 +103,9 @@ export class Answering {
     this.#tried = key;
     this.#tries.hidden = !c;
     if (!c) return;
-    const go = async (): Promise<void> => {
+    const go = async (how: "try" | "replaySolution"): Promise<void> => {
       saveTypedName(this.#tries);
-      const why = await this.run?.try(c.c);
+      const why = await this.run?.[how](c.c);
       setText(this.#wrong, why ?? "");
       if (why === undefined) this.tries();
     };
@@ -114,9 +114,10 @@ export class Answering {
       h("h2", { class: "ql-h" }, icon("branch"), Faces.Words.everyoneTries),
       h("p", { class: "ql-goal" }, prose(c.text || wanted, view?.nodes ?? new Set())),
       h("p", { class: "small dim" }, limitsOf(c)),
-      mine?.goal ? h("p", { class: "good" }, icon("ok"), ChallengeWords.youSolved) : privacy(true, Words.namedChallenge),
+      mine?.solution ? h("p", { class: "good" }, icon("ok"), youSolved(mine.solution)) : privacy(true, Words.namedChallenge),
       ...namePrompt(this.room),
-      h("button", { type: "button", class: "ql-b main", click: () => void go() }, icon("play"), this.run?.trying?.c === c.c || mine ? Words.goOn : Words.tryIt),
+      h("button", { type: "button", class: "ql-b main", click: () => void go("try") }, icon("play"), this.run?.trying?.c === c.c || mine ? Words.goOn : Words.tryIt),
+      mine?.solution && h("button", { type: "button", class: "ql-b", click: () => void go("replaySolution") }, ChallengeWords.replaySolution),
     );
   }
 }

@@ -14,10 +14,11 @@ export class Apart {
   readonly #sign = h("span");
   readonly #says = h("b");
   readonly #left = h("small");
-  readonly #panel = new AttemptPanel();
+  readonly #panel: AttemptPanel;
   #was: boolean | undefined;
 
   constructor(private readonly room: Room) {
+    this.#panel = new AttemptPanel(room);
     this.element.append(this.#sign, h("span", {}, this.#says, this.#left), h("button", { type: "button", class: "ql-b", click: () => room.follow() }, Faces.Words.backToRoom), this.#panel.element);
   }
 
@@ -27,7 +28,7 @@ export class Apart {
     if (this.element.hidden) return;
     if (tries !== this.#was) fill(this.#sign, tries ? icon("branch") : roomSign("eye"));
     this.#was = tries;
-    this.#panel.update(this.room);
+    this.#panel.update();
     setText(this.#says, trying ? `${Faces.Words.yourAttempt} ${Faces.attempt(trying.acts, trying.goal)}` : aside ? Elsewhere.ownRun : Elsewhere.lookingBack);
     setText(this.#left, trying ? (trying.kept ? Words.kept : Words.notKept) : "");
   }

@@ -34,6 +34,8 @@ function actionButton(control: string, commands: AttemptCommands): HTMLElement {
 export class AttemptPanel {
   readonly element = h("div", { class: "ql-attempt", "aria-live": "off", hidden: true });
   readonly #status = h("p");
+  readonly #solution = h("div", { hidden: true });
+  readonly #solutionNote = h("span", { class: "good" });
   /** By verb. They are kept while the attempt lasts, so that a press or the focus survives the next frame. */
   readonly #budgets = new Map<string, HTMLElement>();
   /** The challenge and participant that the controls were built for. */
@@ -42,17 +44,25 @@ export class AttemptPanel {
   #view: View | undefined;
   #outcomes: Part | undefined;
 
-  update({ trying, challenges, view }: Pick<Room, "trying" | "challenges" | "view">): void {
+  constructor(private readonly room: Pick<Room, "me" | "trying" | "challenges" | "view" | "attemptAt" | "replaySolution">) {
+    this.#solution.append(this.#solutionNote, button(Words.replaySolution, () => void (room.trying && room.replaySolution(room.trying.c))));
+  }
+
+  update(): void {
+    const { trying, challenges, view, me } = this.room;
     const challenge = challenges.find(({ c }) => c === trying?.c), progress = view?.frame.challenge;
     this.element.hidden = !challenge;
     if (!trying || !challenge || !view || !progress) return;
-    const key = `${trying.c} ${trying.p}`;
+    const key = `${trying.c} ${trying.p} ${trying.replay}`;
     if (key !== this.#builtFor) this.#build(challenge, trying, view);
     this.#builtFor = key;
     this.#view = view;
     this.#outcomes?.update(view);
     this.element.classList.toggle("solved", trying.goal);
     setText(this.#status, named(this.#statusOf(trying, view), view.nodes));
+    const solution = trying.p === me && !trying.goal ? this.room.attemptAt(trying.c)?.solution : undefined;
+    this.#solution.hidden = !solution;
+    setText(this.#solutionNote, solution ? Say.youSolved(solution) : "");
     for (const { verb, left } of progress.left) {
       const control = this.#budgets.get(verb), prefix = `budget ${verb} `;
       if (!control) continue;
@@ -100,6 +110,7 @@ export class AttemptPanel {
         h("p", { class: "dim" }, Say.limitsOf(challenge))),
       h("div", {}, ...controls),
       this.#status,
+      this.#solution,
     );
     this.#outcomes = undefined;
     if (challenge.controls.includes("outcomes")) this.#addOutcomes(commands);

@@ -9,11 +9,14 @@ import type { Figure } from "../../figure/figure";
 import { Alone } from "../../figure/executor";
 import { Words } from "../../base/words/room";
 import { Attempt } from "../../clients/room-client/mirror";
+import type { Delivery } from "../../clients/room-client/delivery";
 import type { AttemptCommands } from "../../model/view/attempt-commands";
 import type { Done, Trying } from "../../clients/room-client/model";
 import type { RoomClient } from "../../clients/room-client/room-client";
+import { actionsIn, type Solutions, type Version } from "../../clients/room-client/solutions";
 import type { Submitter } from "../../clients/room-client/submissions";
 import { shownAttempt } from "../../clients/room-client/state";
+import { reaches } from "./checking";
 
 /** What was done is told to the server so long after it, in ms. */
 const saveAfter = 1000;
@@ -26,6 +29,8 @@ interface Tried extends Pick<RoomClient, "challenges" | "state" | "do"> {
 }
 
 export class Attempts {
+  readonly #submitter: Submitter;
+  readonly #solutions: Solutions;
   #now: Omit<Trying, "kept"> | undefined;
   /** How many actions the run had when it was last stored. */
   #actions = 0;
@@ -50,16 +55,34 @@ export class Attempts {
     },
   };
 
-  constructor(private readonly room: Tried, private readonly figure: Figure, private readonly submitter: Submitter, private readonly changed: () => void) {}
+  constructor(private readonly room: Tried, private readonly figure: Figure, delivery: Pick<Delivery, "submitter" | "solutions">, private readonly changed: () => void) {
+    this.#submitter = delivery.submitter;
+    this.#solutions = delivery.solutions;
+  }
 
   get now(): Trying | undefined {
     const now = this.#now;
-    return now && { ...now, kept: now.p !== this.room.me || (this.submitter.attempt(now.c)?.is ?? "saved") === "saved" };
+    return now && { ...now, kept: now.p !== this.room.me || (this.#submitter.attempt(now.c)?.is ?? "saved") === "saved" };
   }
 
   /** Begins one's own, or goes on with it. */
   begin(c: number): Done {
-    return this.show(c, this.room.me, this.submitter.attempt(c)?.frame.text ?? this.#fromEarlierRelease(c));
+    return this.show(c, this.room.me, this.#submitter.attempt(c)?.frame.text ?? this.#fromEarlierRelease(c));
+  }
+
+  replay(c: number): Done {
+    return this.show(c, this.room.me, this.#solutions.at(c)?.text ?? "", true);
+  }
+
+  /** Checks the versions that were replaced or closed before their check, on this page or an earlier one. */
+  checkEarlier(): void {
+    const { room, figure } = this;
+    const replay = async ({ c, text }: Version): Promise<boolean | undefined> => {
+      const reached = await reaches(figure.engine, room, c, text);
+      // The module of a later scenario may refuse an attempt that is right.
+      return reached === false && !room.challenges.some((challenge) => challenge.c === c) ? undefined : reached;
+    };
+    void this.#solutions.check(replay, () => (this.#now?.p === room.me && !this.#now.replay ? this.#submitter.attempt(this.#now.c)?.frame : undefined));
   }
 
   #fromEarlierRelease(c: number): string {
@@ -77,6 +100,7 @@ export class Attempts {
     if (restart !== this.#restarts) return;
     if (why) this.figure.notice.brief(why);
     else await this.#store();
+    this.checkEarlier();
   }
 
   #isSelfContained(c: number): boolean {
@@ -96,7 +120,7 @@ export class Attempts {
   }
 
   /** Puts an attempt into the figure. */
-  async show(c: number, p: number, text: string): Promise<string | undefined> {
+  async show(c: number, p: number, text: string, replay = false): Promise<string | undefined> {
     const { room, figure } = this;
     let session: Attempt | undefined;
     try {
@@ -117,7 +141,7 @@ export class Attempts {
       throw e;
     }
     [this.#session, this.#judged] = [session, undefined];
-    this.#now = { c, p, acts: text.split("\n").filter(Boolean).length, goal: false, opened: text, commands: this.#commands };
+    this.#now = { c, p, acts: actionsIn(text), goal: replay, replay, opened: text, commands: this.#commands };
     this.#did();
     this.changed();
     return undefined;
@@ -136,14 +160,18 @@ export class Attempts {
     const session = this.#session, now = this.#now;
     if (!session || now?.p !== this.room.me) return;
     const { acts } = await session.deeds(), text = acts.join("\n");
-    if (text === (this.submitter.attempt(now.c)?.frame.text ?? "")) return;
-    this.submitter.put({ m: "try", c: now.c, text, acts: acts.length, goal: false });
+    if (now.replay && text === now.opened) return;
+    if (this.#now?.replay && session === this.#session) this.#now = { ...this.#now, replay: false };
+    if (text === (this.#submitter.attempt(now.c)?.frame.text ?? "")) return;
+    if (text) this.#solutions.note({ c: now.c, text });
+    this.#submitter.put({ m: "try", c: now.c, text, acts: acts.length, goal: false });
     this.changed();
   }
 
   #send(): void {
     void this.#judge().catch(() => undefined).then(() => {
-      this.submitter.flush();
+      this.#submitter.flush();
+      this.checkEarlier();
       this.changed();
     });
   }
@@ -154,11 +182,13 @@ export class Attempts {
     const restarts = this.#restarts;
     const { acts } = await session.deeds(), text = acts.join("\n"), asked = this.#actions;
     const verdict = await this.#verdict(session, text), goal = verdict?.reached ?? false;
+    const own = now.p === this.room.me && !(now.replay && text === now.opened);
+    if (own) this.#solutions.checked({ c: now.c, text }, goal);
     if (restarts !== this.#restarts) return;
     // An action during the check has stored a newer text.
     if (session === this.#session && asked !== this.#actions) return;
-    if (now.p === this.room.me && (text || goal || this.submitter.attempt(now.c))) this.submitter.put({ m: "try", c: now.c, text, acts: acts.length, goal });
-    if (session === this.#session) this.#now = { ...now, acts: acts.length, goal, missed: goal ? undefined : (verdict?.says ?? verdict?.text) };
+    if (own && (text || goal || this.#submitter.attempt(now.c))) this.#submitter.put({ m: "try", c: now.c, text, acts: acts.length, goal });
+    if (session === this.#session && this.#now) this.#now = { ...this.#now, acts: acts.length, goal, missed: goal ? undefined : (verdict?.says ?? verdict?.text) };
   }
 
   /** Whether what was done leads to the goal: that may take longer than anybody watches, so a fresh world goes on with it. */

@@ -1,12 +1,14 @@
 // What people say of their attempts is hollow until it is checked: the teacher's browser runs each that is said to have reached the
 // goal once more, one after the other, while the room goes on.
 
+import { best } from "../../base/attempts";
 import type { Asks, ModuleName } from "../../base/bridge/ask";
 import { Refused } from "../../model/engine/failures";
 import { judge } from "../../model/engine/check-attempt";
 import type { FromClient } from "../../clients/room-client/frames";
 import { Attempt } from "../../clients/room-client/mirror";
 import type { May, Try } from "../../clients/room-client/model";
+import { attemptsOf, worthChecking, type Reported, type ReportedAttempt } from "../../clients/room-client/reported-attempts";
 import type { RoomState } from "../../clients/room-client/state";
 
 interface Tried {
@@ -30,31 +32,57 @@ export async function reaches(engine: Asks, room: Omit<Tried, "may">, c: number,
   }
 }
 
+/** A claim of participant p at challenge c. */
+interface Claim {
+  readonly c: number;
+  readonly p: number;
+  readonly digest: string;
+}
+
+const keyOf = ({ c, p, digest }: Claim): string => `${c} ${p} ${digest}`;
+
 export class Checking {
-  /** Everybody's attempts, by challenge. What is checked takes the place of what was said. */
-  readonly tries = new Map<number, readonly Try[]>();
+  /** By challenge and participant. */
+  readonly #reported = new Map<number, Map<number, Reported>>();
+  /** Whether each claim is true; undefined if nothing can be said of it. */
+  readonly #results = new Map<string, boolean | undefined>();
   /** The one that is being checked. */
-  #now: { readonly c: number; readonly t: Try } | undefined;
-  /** Those of which nothing can be said. */
-  readonly #unknown = new WeakSet<Try>();
+  #now: Claim | undefined;
 
   constructor(private readonly room: Tried, private readonly engine: Asks, private readonly send: (frame: FromClient) => boolean, private readonly changed: () => void) {}
 
+  /** Everybody's attempt that counts, by challenge. */
+  get tries(): ReadonlyMap<number, readonly Try[]> {
+    return new Map([...this.#reported].map(([c, all]) => [c, [...all.values()].flatMap((reported): Try | [] => {
+      const counts = best(this.#attemptsOf(c, reported));
+      if (!counts) return [];
+      const { actions, outcome, claimed, digest } = counts;
+      return { p: reported.p, acts: actions, goal: outcome !== "wrong", digest, ...(claimed && outcome !== "unknown" && { checked: true }) };
+    })]));
+  }
+
+  #attemptsOf(c: number, reported: Reported): ReportedAttempt[] {
+    return attemptsOf(reported, (digest) => this.#results.get(keyOf({ c, p: reported.p, digest })));
+  }
+
   /** The server tells of those of whom there is something new. */
-  told(c: number, fresh: readonly Try[]): void {
-    this.tries.set(c, [...(this.tries.get(c) ?? []).filter((t) => !fresh.some((n) => n.p === t.p)), ...fresh]);
+  told(c: number, fresh: readonly Reported[]): void {
+    const all = this.#reported.get(c) ?? new Map<number, Reported>();
+    this.#reported.set(c, all);
+    for (const reported of fresh) {
+      all.set(reported.p, reported);
+      for (const { digest, outcome } of this.#attemptsOf(c, reported)) if (outcome === "unknown") this.#results.delete(keyOf({ c, p: reported.p, digest }));
+    }
     this.next();
   }
 
   /** Asks for the next that is to be checked, if the log is here up to its challenge. */
   next(): void {
     if (this.#now || !this.room.may.teach) return;
-    for (const [c, all] of this.tries) {
-      const t = c <= this.room.state.challenges.length ? all.find((t) => t.goal && !t.checked && !this.#unknown.has(t)) : undefined;
-      if (!t) continue;
-      if (this.send({ m: "open", c, p: t.p })) this.#now = { c, t };
-      return;
-    }
+    const claims = [...this.#reported].filter(([c]) => c <= this.room.state.challenges.length).flatMap(([c, all]) =>
+      [...all.values()].flatMap((reported) => worthChecking(this.#attemptsOf(c, reported)).map(({ digest }) => ({ c, p: reported.p, digest }))));
+    const claim = claims.find((open) => !this.#results.has(keyOf(open)));
+    if (claim && this.send({ m: "open", ...claim })) this.#now = claim;
   }
 
   /** The server does not answer any more: it is asked again once it tells of attempts. */
@@ -66,19 +94,17 @@ export class Checking {
   refused(c: number): boolean {
     const now = this.#now;
     if (now?.c !== c) return false;
-    this.#unknown.add(now.t);
+    this.#results.set(keyOf(now), undefined);
     this.#now = undefined;
     this.next();
     return true;
   }
 
   /** What somebody did. */
-  async check(c: number, p: number, text: string): Promise<void> {
+  async check(claim: Claim, text: string): Promise<void> {
     const now = this.#now;
-    if (now?.c !== c || now.t.p !== p) return;
-    const goal = await reaches(this.engine, this.room, c, text);
-    if (goal === undefined) this.#unknown.add(now.t);
-    else this.tries.set(c, (this.tries.get(c) ?? []).map((t) => (t === now.t ? { ...t, goal, checked: true } : t)));
+    if (!now || keyOf(now) !== keyOf(claim)) return;
+    this.#results.set(keyOf(now), await reaches(this.engine, this.room, now.c, text));
     if (this.#now === now) this.#now = undefined;
     this.changed();
     this.next();

@@ -53,7 +53,7 @@ export class Core extends RoomClient implements Room, DriverHost, Rooms, SearchH
     });
     this.#finding = new RoomSearch(this, figure);
     this.#hands = new Driver(figure, this, this.#finding);
-    this.#attempts = new Attempts(this, figure, this.delivery.submitter, () => this.changed());
+    this.#attempts = new Attempts(this, figure, this.delivery, () => this.changed());
     this.#checking = new Checking(this, figure.engine, (frame) => this.connection.send(frame), () => {
       this.derive();
       this.changed();
@@ -101,11 +101,11 @@ export class Core extends RoomClient implements Room, DriverHost, Rooms, SearchH
         if (frame.c && this.#opening.size) this.#display.figure.notice.brief(frame.say);
         break;
       case "tries":
-        this.#checking.told(frame.c, (frame.t ?? []).map(({ p, acts = 0, goal = false }) => ({ p, acts, goal })));
+        this.#checking.told(frame.c, frame.t ?? []);
         this.derive();
         break;
       case "tried":
-        if (!this.#opening.delete(`${frame.c} ${frame.p}`)) void this.#checking.check(frame.c, frame.p, frame.text);
+        if (!this.#opening.delete(`${frame.c} ${frame.p} ${frame.digest ?? ""}`)) void this.#checking.check({ digest: "", ...frame }, frame.text);
         else void this.instead(() => this.#attempts.show(frame.c, frame.p, frame.text)).then((why) => why && this.#display.figure.notice.brief(why));
         break;
       case "differ":
@@ -124,6 +124,7 @@ export class Core extends RoomClient implements Room, DriverHost, Rooms, SearchH
     if (!was.n || module !== this.module) await this.#display.board(this.#hands);
     else if (this.log.slice(was.n, this.state.n).some((e) => e.is !== "beat")) await this.#display.sync();
     else this.#display.wake();
+    this.#attempts.checkEarlier();
     // An attempt, or a search, was at something that the room has left behind.
     if (this.#apart && was.n && rootOf(this.state.branches, this.state.b) !== rootOf(was.branches, was.b)) this.follow();
   }
@@ -182,8 +183,9 @@ export class Core extends RoomClient implements Room, DriverHost, Rooms, SearchH
     return this.#display.story();
   }
 
-  attemptAt(c: number): { readonly goal?: boolean | undefined } | undefined {
-    return this.delivery.submitter.attempt(c)?.frame;
+  attemptAt(c: number): ReturnType<Room["attemptAt"]> {
+    const { submitter, solutions } = this.delivery, solution = solutions.at(c);
+    return (solution ?? submitter.attempt(c)) && { solution };
   }
 
   get trying(): Trying | undefined {
@@ -320,6 +322,10 @@ export class Core extends RoomClient implements Room, DriverHost, Rooms, SearchH
     return this.instead(() => this.#attempts.begin(c));
   }
 
+  replaySolution(c: number): Done {
+    return this.instead(() => this.#attempts.replay(c));
+  }
+
   /** A run of one's own takes the place of the room's, if it can begin. */
   async instead(begin: () => Done): Promise<string | undefined> {
     this.#display.leave();
@@ -329,8 +335,9 @@ export class Core extends RoomClient implements Room, DriverHost, Rooms, SearchH
   }
 
   openTry(c: number, p: number): Done {
-    if (!this.delivery.requireConnection() || !this.connection.send({ m: "open", c, p })) return Promise.resolve(Words.noAnswer);
-    this.#opening.add(`${c} ${p}`);
+    const digest = this.#checking.tries.get(c)?.find((t) => t.p === p)?.digest ?? "";
+    if (!this.delivery.requireConnection() || !this.connection.send({ m: "open", c, p, digest })) return Promise.resolve(Words.noAnswer);
+    this.#opening.add(`${c} ${p} ${digest}`);
     return Promise.resolve(undefined);
   }
 

@@ -3,6 +3,7 @@
 
 import type { Pass } from "../../clients/room-client/model";
 import { ask } from "../../clients/room-client/passes";
+import type { Reported } from "../../clients/room-client/reported-attempts";
 
 export interface RoomResults {
   /** The number of entries in the log. */
@@ -30,23 +31,17 @@ export interface WrittenAnswer {
   readonly count: number;
 }
 
-/** A student's latest attempt at challenge c. */
-export interface AttemptResult {
+/** A student's attempts at challenge c. */
+export interface AttemptResult extends Reported {
   readonly c: number;
-  readonly p: number;
-  /** What the student's browser claims. Replay the text to check both. */
-  readonly acts?: number;
-  readonly goal?: boolean;
-  /** Starts at 1. A new try begins when the student takes actions back and then acts again. */
   readonly tries: number;
-  /** Changes when the text does. Absent if an earlier release stored the attempt. */
-  readonly digest?: string;
 }
 
 export const roomResults = (pass: Pass): Promise<RoomResults> => ask("/rooms/results", pass);
 
-/** Returns an attempt's actions, one per line. */
-export const attemptText = async (pass: Pass, c: number, p: number): Promise<string> => (await ask<{ text: string }>("/rooms/attempt", { ...pass, c, p })).text;
+/** Returns the actions, one per line, of the attempt with a digest, or else of the latest. */
+export const attemptText = async (pass: Pass, c: number, p: number, digest = ""): Promise<string> =>
+  (await ask<{ text: string }>("/rooms/attempt", { ...pass, c, p, digest })).text;
 
 /** Removes a student for good, deletes their poll answers and attempts, and replaces their name. It is safe to repeat. */
 export const deleteStudent = (pass: Pass, p: number): Promise<unknown> => ask("/rooms/forget", { ...pass, p });

@@ -70,16 +70,16 @@ export class Tries {
     this.element.hidden = !this.#setting && !now;
     this.#now.hidden = !now || this.#setting;
     if (!now) return;
-    const goal = now.text ? Challenges.attempts : goalText(this.room.view?.decl ?? {}, now.goal), key = JSON.stringify([now.c, goal, now.tries, this.room.trying, this.room.people.map(whoKey)]);
+    const goal = now.text ? Challenges.attempts : goalText(this.room.view?.decl ?? {}, now.goal), key = JSON.stringify([now.c, goal, now.tries, this.room.trying, this.room.people.map((person) => [whoKey(person), person.out])]);
     if (key === this.#was) return;
     this.#was = key;
     this.#draw(now, goal);
   }
 
   #draw(challenge: Challenge, goal: string): void {
-    const { tries, text } = challenge;
+    const { text } = challenge, tries = challenge.tries.filter(({ p }) => !this.room.people[p - 1]?.out);
     fill(this.#task, text ? h("p", {}, text) : null, h("p", { class: "small dim" }, limitsOf(challenge)));
-    const reached = tries.filter((t) => t.goal).length;
+    const reached = tries.filter((t) => t.goal && t.checked).length;
     fill(this.#head, icon("branch"), h("span", {}, goal), h("small", {}, Say.reachedBy(reached, tries.length)));
     this.#none.hidden = tries.length > 0;
     this.#board.update([...tries].sort((a, b) => Number(b.goal) - Number(a.goal) || a.acts - b.acts || a.p - b.p));

@@ -242,10 +242,12 @@ export interface ClientFrames {
     readonly text: string;
     readonly acts: number;
     readonly goal?: boolean;
+    readonly earlier?: boolean;
   };
   open: {
     readonly c: number;
     readonly p: number;
+    readonly digest?: string;
   };
   plan: {
     readonly text?: string;
@@ -314,11 +316,16 @@ export interface ServerFrames {
   };
   tries: {
     readonly c: number;
-    readonly t: readonly { readonly p: number; readonly acts?: number; readonly goal?: boolean }[] | null;
+    readonly t: readonly { readonly p: number; readonly acts?: number; readonly goal?: boolean; readonly digest?: string; readonly solutions?: readonly { readonly acts?: number; readonly try: number; readonly digest: string }[] }[] | null;
   };
   tried: {
     readonly c: number;
     readonly p: number;
+    readonly digest?: string;
+    readonly text: string;
+  };
+  solved: {
+    readonly c: number;
     readonly text: string;
   };
   plan: {

@@ -10,12 +10,14 @@ export const enum Words {
   attempts = "Attempts",
   nextEvent = "Next event",
   timeIsUp = "Time is up. Start over, and act sooner.",
-  youSolved = "You solved it.",
+  replaySolution = "Replay your solution",
   toEnd = "Run to the end",
   startOver = "Start over",
   noChallenge = "This part of the plan has no challenge.",
 }
 
+export const youSolved = ({ saved }: { readonly saved: boolean }): string =>
+  (saved ? "You solved it. Your solution is saved, whatever you try next." : "You solved it, but your solution isn’t sent yet.");
 export const budget = (label: string, left: number): string => `${label}: ${left || "none"} left`;
 export const wait = (duration: number): string => `Wait ${time(duration)}`;
 export const notSolved = (why: string): string => `Not solved yet. ${why}`;

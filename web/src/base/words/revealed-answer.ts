@@ -7,6 +7,7 @@ export enum Words {
   correct = "Correct answer:",
   youWereRight = "You were right:",
   whyNot = "Your answer was incorrect:",
+  notScored = "Your written answer is not scored:",
 }
 
 export const score = (n: Put, all: Put): string => `the class got ${n} of ${all} right`;

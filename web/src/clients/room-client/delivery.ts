@@ -21,6 +21,8 @@ import { isTemporary, type Entry, type FromClient, type FromServer, type No } fr
 import type { Done, Line, Question } from "./model";
 import { needsNotice, Outbox } from "./outbox";
 import { PlanSync } from "./plan-sync";
+import { asOption } from "./poll-outcome";
+import { Solutions } from "./solutions";
 import { Stored, sweep } from "./stored";
 import { Submitter } from "./submissions";
 
@@ -48,6 +50,7 @@ interface Host {
 export class Delivery {
   readonly outbox: Outbox;
   readonly submitter: Submitter;
+  readonly solutions: Solutions;
   readonly #plan: PlanSync;
   /** What was not sent and why, until the user dismisses it. */
   unsent: readonly string[] = [];
@@ -61,6 +64,7 @@ export class Delivery {
   constructor(private readonly room: Host, private readonly send: (frame: FromClient) => boolean) {
     this.outbox = new Outbox((entry) => send({ m: "do", ...entry }), elapsed, () => room.changed(), (entry, why) => this.#dropped(entry, why));
     this.submitter = new Submitter((frame) => this.#online && send(frame), (frame, why) => this.#report(frame.m === "vote" ? Say.notCounted(frame.x, why) : Say.attemptNotSaved(why)));
+    this.solutions = new Solutions(this.submitter, () => room.changed());
     this.#plan = new PlanSync(room, send, (why) => this.#report(Say.planNotSaved(why)));
     sweep();
   }
@@ -73,6 +77,7 @@ export class Delivery {
     this.#withdraw(Words.offline);
     this.outbox.restore(new Stored(who, "outbox"));
     this.submitter.connected(new Stored(who, "submissions"));
+    this.solutions.connected(new Stored(who, "unchecked"));
     this.#hand = new Stored(who, "hand");
     return Date.now() - (this.#hand.read() ?? 0) < handMax;
   }
@@ -104,6 +109,7 @@ export class Delivery {
   hear(frame: FromServer): void {
     if (frame.m === "ok") this.submitter.answered(frame);
     else if (frame.m === "no") this.#refused(frame);
+    else if (frame.m === "solved") this.solutions.told(frame);
     else if (frame.m === "plan") this.#plan.told(frame.text ?? "");
     else if (frame.m === "planned") this.#plan.read();
     else if (frame.m === "door" || frame.m === "moved") this.#requested = false;
@@ -165,7 +171,7 @@ export class Delivery {
     if (is === "pending" && q.is === "open") return { ...q, mine: frame.x, pending: true };
     // The server can accept an answer just as the poll closes. The results say whose answers were counted.
     const mine = q.is === "shown" && !q.who.includes(me) ? undefined : saved?.x, missed = q.is !== "open" && is !== "pending" && mine !== frame.x;
-    return { ...q, ...(mine === undefined ? {} : { mine }), ...(missed ? { missed: frame.x } : {}) };
+    return { ...q, ...(mine === undefined ? {} : { mine: asOption(q, mine) }), ...(missed ? { missed: frame.x } : {}) };
   }
 
   dismiss(): void {

@@ -131,6 +131,8 @@ export interface Question {
   readonly q: number;
   readonly text: string;
   readonly options: readonly string[];
+  /** The teacher's own options, if written answers may join them. */
+  readonly offered?: readonly string[];
   /** Other answers than the options count, too. */
   readonly free: boolean;
   /** Teachers see who gave which answer. */
@@ -184,7 +186,7 @@ export interface Challenge {
   readonly controls: readonly string[];
   /** Whether it has its own scenario, instead of starting from the branch. */
   readonly selfContained: boolean;
-  /** Live, to who teaches: everybody's attempt so far. */
+  /** Live, to who teaches: everybody's attempt that counts so far. */
   readonly tries: readonly Try[];
 }
 
@@ -194,6 +196,16 @@ export interface Try {
   /** What his browser says; checked: this one has run it again. undefined: not yet. */
   readonly goal: boolean;
   readonly checked?: boolean;
+  /** Identifies it to the server. Without one, it is the latest attempt. */
+  readonly digest?: string;
+}
+
+/** My shortest attempt that has reached a challenge's goal. */
+export interface Solution {
+  readonly text: string;
+  readonly acts: number;
+  /** Whether the server has it. */
+  readonly saved: boolean;
 }
 
 /** My own attempt at a challenge: a run of mine in the figure's place, while the room goes on. What is left of budgets is
@@ -208,6 +220,8 @@ export interface Trying {
   readonly kept: boolean;
   /** Its lines, when it was opened. */
   readonly opened: string;
+  /** It is my solution, opened again. My latest attempt stays as it is until I act. */
+  readonly replay?: boolean;
   /** Why it doesn't reach the goal, once a replay has found that. */
   readonly missed?: string | undefined;
   readonly commands: AttemptCommands;
@@ -364,8 +378,8 @@ export interface Room {
   /** Those of the scenario shown. */
   readonly challenges: readonly Challenge[];
   readonly trying: Trying | undefined;
-  /** My latest attempt at a challenge, as this device knows it. */
-  attemptAt(c: number): { readonly goal?: boolean | undefined } | undefined;
+  /** Undefined if I have made no attempt at a challenge, as far as this device knows. */
+  attemptAt(c: number): { readonly solution: Solution | undefined } | undefined;
   readonly sent: readonly Sent[];
   /** A sentence for each thing that was not sent, until dismissUnsent(). */
   readonly unsent: readonly string[];
@@ -431,7 +445,9 @@ export interface Room {
   challenge(goal: string, allow: string, limit: number): Done;
   /** Begins my attempt, or goes on with it, in the figure's place. */
   try(c: number): Done;
-  /** Puts somebody's attempt into my figure. */
+  /** Puts my solution into my figure. */
+  replaySolution(c: number): Done;
+  /** Puts somebody's attempt that counts into my figure. */
   openTry(c: number, p: number): Done;
   /** Makes the attempt that my figure shows a branch of the room, for all to see. */
   present(): Done;

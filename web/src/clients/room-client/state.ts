@@ -167,13 +167,14 @@ export function latestPoll<Q extends Pick<Question, "closed" | "answered">>(poll
 
 export function questionsOf(state: RoomState, voted: ReadonlyMap<number, readonly number[]>, log: readonly Entry[]): Question[] {
   const latest = latestPoll(state.questions);
-  return state.questions.map(({ text, options, free, named, review, fixed = 0, closed, counts, who, answered = closed ?? 0 }, i): Question => {
+  return state.questions.map(({ n, text, options, free, named, review, fixed = 0, closed, counts, who, answered = closed ?? 0 }, i): Question => {
     // Showing a written answer brings the latest poll back to the projector.
     const q = i + 1, since = Math.max(answered, review ? log.findLastIndex((e) => e.is === "publish" && e["q"] === q) + 1 : 0);
     const past = counts !== undefined && (state.questions[i] !== latest || (state.referred ?? 0) > since || wentOn(log, since));
-    const uncounted = (among?: number): number => (counts ? counts.slice(0, among).reduce((left, n) => left - n, who?.length ?? 0) : 0);
+    const uncounted = (among?: number): number => (counts ? counts.slice(0, among).reduce((left, votes) => left - votes, who?.length ?? 0) : 0);
     return {
       q, text, options: options ?? [], free, is: counts ? "shown" : closed ? "closed" : "open",
+      ...(free ? { offered: ofKind(log[n - 1], "ask")?.options ?? [] } : {}),
       ...(named ? { named } : {}), ...(review ? { review: { fixed, written: uncounted(fixed), held: uncounted() } } : {}),
       ...(counts ? { counts } : {}), who: who ?? voted.get(q) ?? [], ...(past ? { past } : {}),
       ...(closed ? { closed, answered, ran: log.slice(closed).some(setsOut), ...answerTo(log, answered) } : {}),

@@ -1,5 +1,5 @@
-// Poll answers and challenge attempts. The server stores the latest of each beside the log. This browser stores it too, and
-// resends it until the server has accepted or refused it.
+// Poll answers and challenge attempts. The server stores the latest of each beside the log, and solutions too. This browser stores
+// them as well, and resends each until the server has accepted or refused it.
 
 import { Words } from "../../base/words/room";
 import { fits, isTemporary, retryAfter, type FromClient, type No } from "./frames";
@@ -24,12 +24,14 @@ interface Subject {
 export type Submissions = Record<string, Submission>;
 
 const keyOf = ({ q, c }: Subject): string => (q ? `q${q}` : `c${c ?? 0}`);
+/** A challenge's best solution is stored beside its latest attempt. */
+const slotOf = (frame: Submitted): string => (frame.m === "try" && frame.earlier ? `s${frame.c}` : keyOf(frame));
 const same = (a: Submitted | undefined, b: Submitted): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 export class Submitter {
   #all: Submissions = {};
   #stored: Stored<Submissions> | undefined;
-  /** Frames that await a response, by key. The server responds in order. */
+  /** Frames that await a response, by poll or challenge. The server responds in order. */
   readonly #inFlight = new Map<string, Submitted[]>();
   #retry: ReturnType<typeof setTimeout> | undefined;
 
@@ -43,9 +45,18 @@ export class Submitter {
     return this.#all[keyOf({ c })] as ReturnType<Submitter["attempt"]>;
   }
 
+  solution(c: number): ReturnType<Submitter["attempt"]> {
+    return this.#all[`s${c}`] as ReturnType<Submitter["attempt"]>;
+  }
+
+  /** Stores a version that the server has already. */
+  adopt(frame: Submitted): void {
+    this.#set(slotOf(frame), { frame, is: "saved", saved: frame });
+  }
+
   /** Stores a new version. The next flush sends it. */
   put(frame: Submitted): void {
-    const key = keyOf(frame), was = this.#all[key];
+    const key = slotOf(frame), was = this.#all[key];
     if (was?.is !== "refused" && same(was?.frame, frame)) return;
     this.#set(key, { frame, is: "pending", saved: was?.saved });
   }
@@ -53,10 +64,10 @@ export class Submitter {
   /** Sends every pending version that is not in flight. */
   flush(): void {
     for (const [key, { frame, is }] of Object.entries(this.#all)) {
-      const inFlight = this.#inFlight.get(key) ?? [];
-      if (is !== "pending" || same(inFlight.at(-1), frame)) continue;
+      const inFlight = this.#inFlight.get(keyOf(frame)) ?? [];
+      if (is !== "pending" || same(inFlight.findLast((sent) => slotOf(sent) === key), frame)) continue;
       if (!fits(frame)) this.#refuse(key, Words.tooLarge);
-      else if (this.send(frame)) this.#inFlight.set(key, [...inFlight, frame]);
+      else if (this.send(frame)) this.#inFlight.set(keyOf(frame), [...inFlight, frame]);
     }
   }
 
@@ -74,10 +85,12 @@ export class Submitter {
 
   /** Takes the server's response, which is `no` if it refused. */
   answered(about: Subject, no?: No): void {
-    const key = keyOf(about), [frame, ...later] = this.#inFlight.get(key) ?? [], now = this.#all[key];
-    if (!frame || !now) return;
-    this.#inFlight.set(key, later);
-    const latest = later.length === 0 && same(frame, now.frame);
+    const [frame, ...later] = this.#inFlight.get(keyOf(about)) ?? [];
+    if (!frame) return;
+    this.#inFlight.set(keyOf(about), later);
+    const key = slotOf(frame), now = this.#all[key];
+    if (!now) return;
+    const latest = !later.some((sent) => slotOf(sent) === key) && same(frame, now.frame);
     if (!no) this.#set(key, { ...now, saved: frame, is: latest ? "saved" : "pending" });
     else if (isTemporary(no)) {
       clearTimeout(this.#retry);

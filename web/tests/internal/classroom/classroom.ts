@@ -238,6 +238,7 @@ class Fake implements Room {
   refer = (): Done => this.#done("refer");
   challenge = (goal: string, allow: string, limit: number): Done => this.#done(`challenge ${goal} ${allow} ${limit}`, () => (this.challenges = [...this.challenges, { c: this.challenges.length + 1, branch: 0, at: { t: 0, place: undefined }, goal, allow, limit, ...unplanned, tries: [] }]));
   try = (c: number): Done => this.#done(`try ${c}`, () => (this.trying = { c, p: this.me, acts: 0, goal: false, kept: false, ...idleAttempt }));
+  replaySolution = (c: number): Done => this.#done(`replay ${c}`, () => (this.trying = { c, p: this.me, acts: 3, goal: true, kept: true, replay: true, ...idleAttempt }));
   openTry = (c: number, p: number): Done => this.#done(`open ${c} ${p}`, () => (this.trying = { c, p, acts: 3, goal: true, kept: true, ...idleAttempt }));
   present = (): Done => this.#done("present", () => (this.trying = undefined));
   dismissUnsent = (): void => void (this.unsent = []);

@@ -46,6 +46,20 @@ export class Viewer {
     return Viewer.#enter(device, await device.page.passes.join(this.room.code, name));
   }
 
+  /** Loads the page again. */
+  reload(): Promise<Viewer> {
+    this.device.reload();
+    return Viewer.#enter(this.device, this.room.pass as Pass);
+  }
+
+  /** Moves this participant to a new device with a transfer code. */
+  async switchDevice(): Promise<Viewer> {
+    const { room } = this, device = deviceWithDocument();
+    room.move();
+    await until("there is a transfer code", () => room.moved);
+    return Viewer.#enter(device, await device.page.passes.move(room.moved?.code ?? ""));
+  }
+
   /** The IDs of the nodes that are shown with a status, or with the flag "crashed". */
   nodes(state: string): string[] {
     return (this.room.view?.frame.nodes ?? []).filter((n) => n.status === state || (state === "crashed" && hasFlag(n, state))).map((n) => n.id);

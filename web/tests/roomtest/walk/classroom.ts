@@ -122,7 +122,7 @@ export class Classroom {
 function isIdle({ room, submitter, device: { failures, network } }: Participant): boolean {
   if (failures[0]) throw failures[0].why;
   const voting = room.questions.some((q) => q.pending === true || q.is === "closed");
-  const attempting = room.state.challenges.some((_, i) => submitter.attempt(i + 1)?.is === "pending");
+  const attempting = room.state.challenges.some((_, i) => [submitter.attempt(i + 1), submitter.solution(i + 1)].some((sent) => sent?.is === "pending"));
   return room.current && room.sent.length === 0 && network.requests === 0 && !voting && !attempting;
 }
 

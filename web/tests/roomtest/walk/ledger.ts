@@ -1,5 +1,7 @@
 // Everything that the server has acknowledged to a student, to compare with what the results page reads.
 
+import { best } from "../../../src/base/attempts";
+import { attemptsOf } from "../../../src/clients/room-client/reported-attempts";
 import type { Engine } from "../../../src/model/engine/engine";
 import { expect } from "../harness/device";
 import type { Classroom } from "./classroom";
@@ -12,13 +14,22 @@ interface Choice {
   readonly option: string;
 }
 
+export const solves = (text: string): boolean => text.endsWith("crash n1");
+
 export class Ledger {
   /** Each student's latest, by poll or challenge and participant. */
   readonly answers = new Map<string, { q: number; p: number; x: string }>();
   readonly attempts = new Map<string, { c: number; p: number; text: string }>();
   readonly choices: Choice[] = [];
+  /** Each student's shortest solution, sent or not, by challenge and participant. */
+  readonly #solutions = new Map<string, string>();
 
   constructor(private readonly classroom: Classroom, private readonly engine: Engine) {}
+
+  tried(c: number, p: number, text: string): void {
+    const shortest = this.#solutions.get(`${c} ${p}`);
+    if (solves(text) && text.length < (shortest?.length ?? Infinity)) this.#solutions.set(`${c} ${p}`, text);
+  }
 
   /** Notes what the students' own clients show as saved. Nothing is ever removed. */
   #collect(): void {
@@ -51,6 +62,13 @@ export class Ledger {
     expect("the attempts", attempts.map(({ c, p }) => `${c} ${p}`).sort(), [...this.attempts.keys()].sort());
     for (const { c, p, text } of this.attempts.values()) {
       expect(`participant ${p}'s attempt at challenge ${c}`, await records.attemptText(pass, c, p), text);
+    }
+    for (const { room: { me: p }, online, solutions } of students) {
+      for (const reported of attempts.filter((a) => a.p === p && online)) {
+        const { c } = reported, counts = best(attemptsOf(reported, () => true)), shortest = this.#solutions.get(`${c} ${p}`);
+        const solution = counts?.outcome === "right" ? await records.attemptText(pass, c, p, counts.digest) : undefined;
+        expect(`participant ${p}'s solution to challenge ${c}, in the results and on their page`, [solution, solutions.at(c)?.text], [shortest, shortest]);
+      }
     }
     const takes = history.plays.flatMap((play) => play.takes);
     for (const { p, of, q, option } of this.choices) {

@@ -8,6 +8,7 @@ import { originOf } from "../../../src/clients/room-client/state";
 import { expect } from "../harness/device";
 import { sandbox } from "./classroom";
 import { checkRunIsAsPlanned } from "./invariants";
+import { solves } from "./ledger";
 import * as model from "./model";
 import type { Walk } from "./walk";
 
@@ -98,13 +99,19 @@ const vote: Move = async (walk) => {
   if (student.online) expect("the acknowledged answer", student.submitter.vote(q)?.saved?.x, x);
 };
 
+/** No engine replays these attempts. The ledger says which of them reach the goal. */
 const attempt: Move = async (walk) => {
   const student = walk.pick(walk.classroom.students), challenge = student.room.challenges.at(-1);
   if (!challenge) return;
-  const { c, at } = challenge, text = `at ${at.t + walk.pick([1000, 2000, 3000])}us crash n1`;
-  await walk.act(student, `tries "${text}" in challenge ${c}`, () => {
-    student.submitter.put({ m: "try", c, text, acts: 1, goal: false });
-    student.submitter.flush();
+  const { c, at } = challenge, nodes = walk.pick([["n1"], ["n2"], ["n2", "n1"], ["n3", "n2", "n1"]]), startsOver = walk.random() < 0.5;
+  const tried = nodes.map((node) => `at ${at.t + 1000}us crash ${node}`).join("\n"), text = startsOver ? "" : tried;
+  await walk.act(student, `crashes ${nodes.join(", ")} in challenge ${c}${startsOver ? ", and starts over at once" : ""}`, async () => {
+    const { submitter, solutions, room } = student;
+    walk.ledger.tried(c, room.me, tried);
+    solutions.note({ c, text: tried });
+    submitter.put({ m: "try", c, text, acts: startsOver ? 0 : nodes.length, goal: false });
+    await solutions.check((version) => Promise.resolve(solves(version.text)), () => undefined);
+    submitter.flush();
   });
   if (student.online) expect("the acknowledged attempt", student.submitter.attempt(c)?.saved?.text, text);
 };

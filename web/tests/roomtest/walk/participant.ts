@@ -2,6 +2,7 @@
 
 import type { TableRoom } from "../../../src/pages/roles/room/client";
 import type { RoomClient } from "../../../src/clients/room-client/room-client";
+import type { Solutions } from "../../../src/clients/room-client/solutions";
 import type { Submitter } from "../../../src/clients/room-client/submissions";
 import { destination, hasTables } from "../../../src/clients/room-client/page-path";
 import type { Role } from "../../../src/assembly/room/screens";
@@ -38,6 +39,10 @@ export class Participant {
   /** On a real page, attempts reach this through the figure. */
   get submitter(): Submitter {
     return this.room["delivery"].submitter;
+  }
+
+  get solutions(): Solutions {
+    return this.room["delivery"].solutions;
   }
 
   /** Loads a page, by default the same one. */
