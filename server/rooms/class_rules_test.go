@@ -253,6 +253,23 @@ func TestOnlyCreatingAClassNeedsTheAccessKey(t *testing.T) {
 	c.assign()
 }
 
+func TestAScoredColumnHasTheCellsOfEachOfAMergedStudentsDevices(t *testing.T) {
+	t.Parallel()
+	c := open(t, nil).newClass()
+	pass, phone, laptop := c.start(), c.join("Ben"), c.join("Ben")
+	c.seat(laptop)
+	c.seat(phone)
+	c.end(pass)
+	cells := map[string]classes.Cell{"2": {Text: "laptop"}, "3": {Text: "phone", Actions: 2}}
+	c.do("save-column", classes.Request{Meeting: pass.Room, Column: classes.Column{Cells: cells, Scoring: &classes.Scoring{Of: "challenge", Number: 1}}})
+	c.do("save-meeting", classes.Request{Meeting: pass.Room, Columns: 1})
+	for _, step := range [][2]string{{"merge", `["laptop",[{"verdict":"","text":"phone","values":null,"actions":2}]]`}, {"unmerge", `["phone",null]`}} {
+		c.do(step[0], classes.Request{Student: laptop.row, Into: phone.row})
+		column := asMember[classes.Results](c, c.Key, "results", classes.Request{Meeting: pass.Room}).Columns[0]
+		wantJSON(t, step[0], []any{column.Cells[phone.row].Text, column.Later[phone.row]}, step[1])
+	}
+}
+
 func TestOfTwoMergedAnswersThatOfTheFirstToEnterCounts(t *testing.T) {
 	t.Parallel()
 	c := open(t, nil).newClass()

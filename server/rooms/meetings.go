@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"quorumlab/protocols/play/roomlog"
+	"quorumlab/protocols/scenario"
 	"quorumlab/server/internal/coursework/classes"
 	"quorumlab/server/rooms/wire"
 )
@@ -43,7 +44,11 @@ func (h *Rooms) startMeeting(ctx context.Context, from string, o wire.Opening) (
 	if err != nil {
 		return wire.Pass{}, err
 	}
-	return pass, store.Cover(ctx, seat, classes.Topic{Plan: m.Plan, Title: m.Title})
+	topic := classes.Topic{Plan: m.Plan, Title: m.Title}
+	if script, err := scenario.Parse(o.Scenario, h.Protocol); err == nil { // the log has the error
+		topic.Protocol = script.Cluster.Protocol.Name
+	}
+	return pass, store.Cover(ctx, seat, topic)
 }
 
 func passOf(seat classes.Seat, key string) wire.Pass {
@@ -142,7 +147,7 @@ func (m meetingRooms) Inspect(ctx context.Context, id string) (state classes.Roo
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	state.Ended = r.fold.Ended()
+	state.Ended, state.Activity = r.fold.Ended(), r.activity
 	for _, p := range r.fold.Participants() {
 		state.Participants = append(state.Participants, p.U)
 	}

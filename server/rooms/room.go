@@ -51,6 +51,8 @@ type room struct {
 	pages   map[int]string  // the page that shows each scenario, by the entry that began it, which its revisions share
 	guest   int             // the number in the last guest name that this server gave out
 
+	activity int // see classes.Room
+
 	// overtaken stops a round of log entries. Invariant: while it is set, the next round is one of log entries, and may begin at once.
 	overtaken atomic.Bool
 
@@ -217,6 +219,10 @@ func (r *room) apply(from journal.Entry) {
 		r.notePage(&e)
 	}
 	switch e.Is {
+	case "ask", "challenge", "act", "incident", "choice":
+		if v.Reason == "" {
+			r.activity++
+		}
 	case "join":
 		if wait := r.joining[e.U]; wait != nil {
 			wait <- v

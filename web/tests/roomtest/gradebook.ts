@@ -48,7 +48,7 @@ function columnsOf(given: readonly (string[] | undefined)[]): SavedColumn[] {
     return {
       question: { q, text: "?", options, free: true, is: "shown", counts, who: votes.map(({ p }) => p), right: "A" },
       results: q < 2 ? { q, named: true, answers: votes } : { q, written: [{ text: "ask Lee", count: 1 }] },
-      offered: options, occasion: { n: q, branch: 0, at: [0], present: new Set(numbers) },
+      occasion: { n: q, branch: 0, at: [0], present: new Set(numbers) },
     };
   });
   const { columns } = pollSection(polls, new Map(numbers.map((p) => [String(p), p])), true, () => Promise.resolve(""));
@@ -260,7 +260,7 @@ await Promise.all(["running", "background", "new"].map((name) =>
 same("new work goes before regrades", order, ["running", "new", "background"]);
 
 const [written, , anonymous] = columnsOf([["w", "", "A"], ["", "", "B"], ["", "", "B"]]);
-same("an anonymous poll", [anonymous?.cells, anonymous?.summary], [{}, "1 of 3 correct · A: 1 · B: 2"]);
+same("an anonymous poll", [anonymous?.cells, anonymous?.summary], [{}, "1 of 4 answers correct · A: 1 · B: 2"]);
 same("an unshown answer", written?.cells, { s0: { verdict: "none", text: "Written, not shown", values: ["w", null] } });
 same("an unchecked claim", written && totalOf([{ ...written, cells: { s0: { verdict: "unknown", text: "", values: [] } } }], "s0"),
   { right: 0, of: 1, unchecked: true });

@@ -9,6 +9,7 @@ import type { Occasion, Play } from "../../src/pages/results/room/history";
 import { pollSection, type Poll } from "../../src/pages/results/room/polls";
 import { roundSection } from "../../src/pages/results/room/rounds";
 import type { Section } from "../../src/pages/results/room/columns";
+import { headlineOf } from "../../src/pages/results/room/scores";
 import { tableOf } from "../../src/pages/results/rows";
 
 const stored = new Map<string, string>();
@@ -35,16 +36,16 @@ const aliasesAtFirst = aliases(names), aliasesAfterReload = aliases(["Aaron", ..
 // Cy was never in the room.
 const students = new Map([["Ana", 2], ["Ben", 3], ["Cy", 4]]), occasion: Occasion = { n: 1, branch: 0, at: [0], present: new Set([2, 3]) };
 
-const print = ({ columns, headline, incomplete }: Section, projected = false): string[] => [
+const print = ({ columns, incomplete }: Section, projected = false): string[] => [
   ...columns.map((column) => [column.summary, ...[...students.keys()].map((name) => {
     const cell = column.cell(name, projected);
     return typeof cell === "string" ? cell : `${cell.verdict} ${cell.text} ${JSON.stringify(cell.values)}`;
   })].join(" | ")),
-  [headline, incomplete].join(" | "),
+  [headlineOf(columns.map(({ sheet }) => sheet))?.text, incomplete].join(" | "),
 ];
 
 const poll = (q: number, counts: number[], who: number[], results: Omit<Poll["results"], "q">): Poll =>
-  ({ question: { q, text: "?", options: ["A", "B"], free: true, is: "shown", counts, who, right: "A" }, offered: ["A", "B"], results: { q, ...results }, occasion });
+  ({ question: { q, text: "?", options: ["A", "B"], free: true, is: "shown", counts, who, right: "A" }, results: { q, ...results }, occasion });
 const polls = pollSection([
   poll(1, [1, 0], [2, 3], { named: true, answers: [{ p: 2, x: "A" }, { p: 3, x: "ask Ana" }] }),
   poll(2, [0, 1], [2], {}),

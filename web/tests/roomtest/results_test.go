@@ -65,8 +65,8 @@ func TestResults(t *testing.T) {
 	t.Run("a room's columns", func(t *testing.T) {
 		want := []string{
 			`1 of 3 correct | right A ["A",1] | none ask Ana ["ask Ana",null] | absent`,
-			`0 of 3 correct | none Answered ["Answered",null] | no answer | absent`,
-			`Poll 2 was the hardest: 1 student chose “B”. | `,
+			`0 of 1 answer correct | none Answered ["Answered",null] | no answer | absent`,
+			`Poll 2 was the hardest: “B” got 1 vote. | `,
 			`0 of 3 solved | unknown Unchecked [null,2] | wrong Not solved [0,2] | absent`,
 			`0 of 3 students solved challenge 1. | 1 solution is not checked yet.`,
 			`0 of 2 played safely | wrong n1: bad ["n1","bad","Caused harm"] | none n2: no choice ["n2",null,null] | none n1: wait ["n1","wait",null]`,

@@ -18,7 +18,8 @@
 //
 // For example, Ben joins on his laptop and later on his phone, which makes two rows, R1 and R2. The teacher merges R2 into R1, and
 // the document merges records just that. Ben is now the student R1 on both devices, with the poll answers and the homework of both
-// rows. After unmerge, each row has its own again.
+// rows. After unmerge, each row has its own again. Where both rows have a cell in a column, [Results] has both, and the gradebook
+// decides which counts.
 //
 // A comment belongs to one submission, which it names by its hash, or stands alone. It stays when that submission is replaced. A release
 // shows a student all of their comments, and a grade only if they have handed something in.

@@ -33,12 +33,14 @@ type Rooms interface {
 type Room struct {
 	Ended        bool
 	Participants []string // their IDs, in the order of their numbers
+	Activity     int      // how many polls, challenges, actions and choices its log has
 }
 
 // A meeting is the document of a Meeting.
 type meeting struct {
 	Meeting
-	Columns int `json:"columns,omitempty"` // how many were saved
+	Columns int         `json:"columns,omitempty"` // how many were saved
+	Opened  *openedPlan `json:"opened,omitempty"`
 
 	lostColumn bool
 }
@@ -106,22 +108,6 @@ func (c *class) tellMeeting(tell func(room string)) {
 	})
 }
 
-// Cover notes that the meeting of a teacher's seat has reached a topic.
-func (s Store) Cover(ctx context.Context, seat Seat, topic Topic) error {
-	topic = Topic{Plan: shorten(topic.Plan, titleMax), Title: shorten(topic.Title, titleMax)}
-	return s.update(ctx, seat.Class, s.stored(seat.Class), func(ctx context.Context, c *class) error {
-		return c.editMeeting(ctx, seat.Room, func(m *meeting) {
-			// A detour to the sandbox or the tables of a plan's system has that plan's title.
-			listed := slices.ContainsFunc(m.Topics, func(t Topic) bool {
-				return t == topic || topic.Plan == "" && t.Title == topic.Title
-			})
-			if !listed && len(m.Topics) < topicsMax {
-				m.Topics = append(m.Topics, topic)
-			}
-		})
-	})
-}
-
 func shorten(title string, lettersMax int) string {
 	if letters := []rune(title); len(letters) > lettersMax {
 		return string(letters[:lettersMax-1]) + "…"
@@ -169,6 +155,7 @@ func (c *class) recordEnd(ctx context.Context, id string, room Room) error {
 	} else {
 		c.Open = cmp.Or(c.Open, new(false))
 		err = c.editMeeting(ctx, id, func(m *meeting) {
+			m.leavePlan(room, c.now())
 			m.Ended, m.Present = c.now(), nil
 			for _, p := range slices.Sorted(maps.Keys(rows)) {
 				m.Present = append(m.Present, rows[p])

@@ -110,6 +110,8 @@ type Overview struct {
 type Topic struct {
 	Plan  string `json:"plan"` // the ID of the class plan, or ""
 	Title string `json:"title"`
+
+	Protocol string `json:"protocol,omitempty"` // of its first run
 }
 
 // A Meeting is one room of a class.
@@ -133,6 +135,27 @@ type Column struct {
 	Counts   bool            `json:"counts"` // toward the meeting's total
 	Blank    string          `json:"blank"`  // in place of a missing cell
 	Cells    map[string]Cell `json:"cells"`  // sent by participant number, stored by row, and returned by student
+
+	// With Scoring, readers compute the summary, the share and the meeting's headline from the cells, so that they follow the roster.
+	Scoring *Scoring `json:"scoring,omitempty"`
+	// Later has the cells of a merged student's other devices, in the order in which they entered. It is returned only with Scoring.
+	Later map[string][]Cell `json:"later,omitempty"`
+}
+
+// Scoring is what a column's summary needs besides its cells.
+type Scoring struct {
+	Of        string  `json:"of" oneof:"poll challenge round"`
+	Number    int     `json:"number"`           // of the poll, challenge or round, from 1
+	Marked    bool    `json:"marked,omitempty"` // the poll has a correct answer
+	Anonymous bool    `json:"anonymous,omitempty"`
+	Votes     []Votes `json:"votes,omitempty"` // an anonymous poll's totals, once it is counted
+}
+
+// Votes are the total of one answer to an anonymous poll.
+type Votes struct {
+	Verdict string `json:"verdict" oneof:"right wrong none"`
+	Option  string `json:"option"` // "" for a written answer
+	Count   int    `json:"count"`
 }
 
 // A Cell is one student's result.
@@ -141,6 +164,8 @@ type Cell struct {
 	Text    string `json:"text"`
 	Aside   string `json:"aside,omitempty"`
 	Values  []any  `json:"values" oneof:"string number null"` // one for each of the column's headings
+	Actions int    `json:"actions,omitempty"`                 // of an attempt at a challenge
+	Round   string `json:"round,omitempty" oneof:"harmful unfinished"`
 }
 
 // Results are a meeting's saved columns or, until there are any, the student of each participant number.

@@ -71,7 +71,7 @@ func (c *class) saveColumn(ctx context.Context, r Request, room Room) error {
 		return err
 	}
 	column := r.Column
-	column.Cells = map[string]Cell{}
+	column.Cells, column.Later = map[string]Cell{}, nil
 	for p, row := range rows {
 		if cell, ok := r.Column.Cells[strconv.Itoa(p)]; ok {
 			column.Cells[row] = cell
@@ -137,7 +137,7 @@ func (s Store) Results(ctx context.Context, r Request) (Results, error) {
 		columns, errRead := c.columns(ctx, m.ID, m.Columns)
 		rows, errRows := c.rowsByNumber(ctx, m.ID, room)
 		for i, column := range columns {
-			columns[i].Cells = m.byStudent(column.Cells, students)
+			columns[i] = m.byStudent(column, students)
 		}
 		all := Results{Columns: columns, Participants: map[int]string{}}
 		for p, row := range rows {
@@ -149,15 +149,23 @@ func (s Store) Results(ctx context.Context, r Request) (Results, error) {
 	})
 }
 
-// byStudent gives each student one cell. If they answered on two devices before a merge, the one that entered first counts.
-func (m meeting) byStudent(cells map[string]Cell, students map[string]string) map[string]Cell {
-	chosen := make(map[string]Cell, len(cells))
-	for _, row := range slices.Backward(m.Present) {
-		if cell, ok := cells[row]; ok && students[row] != "" {
-			chosen[students[row]] = cell
+// byStudent gives each student the cell of the device that entered first. A merged student's other cells go to Later.
+func (m meeting) byStudent(column Column, students map[string]string) Column {
+	byRow := column.Cells
+	column.Cells, column.Later = make(map[string]Cell, len(byRow)), map[string][]Cell{}
+	for _, row := range m.Present {
+		cell, ok := byRow[row]
+		student := students[row]
+		if !ok || student == "" {
+			continue
+		}
+		if _, hasCell := column.Cells[student]; !hasCell {
+			column.Cells[student] = cell
+		} else if column.Scoring != nil {
+			column.Later[student] = append(column.Later[student], cell)
 		}
 	}
-	return chosen
+	return column
 }
 
 // eraseFromResults removes rows from a meeting's columns and attendance.

@@ -53,6 +53,9 @@ export interface Cell {
   readonly aside?: string;
   /** one for each of the column's headings */
   readonly values: readonly (string | number | null)[];
+  /** of an attempt at a challenge */
+  readonly actions?: number;
+  readonly round?: "harmful" | "unfinished";
 }
 
 /** A Column is the results of one poll, round or challenge. An anonymous poll has no cells. */
@@ -68,6 +71,10 @@ export interface Column {
   readonly blank: string;
   /** sent by participant number, stored by row, and returned by student */
   readonly cells: Readonly<Record<string, Cell>>;
+  /** With Scoring, readers compute the summary, the share and the meeting's headline from the cells, so that they follow the roster. */
+  readonly scoring?: Scoring;
+  /** Later has the cells of a merged student's other devices, in the order in which they entered. It is returned only with Scoring. */
+  readonly later?: Readonly<Record<string, readonly Cell[]>>;
 }
 
 /** A Comment is about one submission, or stands alone. It implies no score. */
@@ -280,6 +287,18 @@ export interface Score {
   readonly gradedWith?: string;
 }
 
+/** Scoring is what a column's summary needs besides its cells. */
+export interface Scoring {
+  readonly of: "poll" | "challenge" | "round";
+  /** of the poll, challenge or round, from 1 */
+  readonly number: number;
+  /** the poll has a correct answer */
+  readonly marked?: boolean;
+  readonly anonymous?: boolean;
+  /** an anonymous poll's totals, once it is counted */
+  readonly votes?: readonly Votes[];
+}
+
 export type State = "admitted" | "refused" | "waiting";
 
 /** Status is where a student stands. Student and About are set only if they are admitted. */
@@ -315,4 +334,14 @@ export interface Topic {
   /** the ID of the class plan, or "" */
   readonly plan: string;
   readonly title: string;
+  /** of its first run */
+  readonly protocol?: string;
+}
+
+/** Votes are the total of one answer to an anonymous poll. */
+export interface Votes {
+  readonly verdict: "right" | "wrong" | "none";
+  /** "" for a written answer */
+  readonly option: string;
+  readonly count: number;
 }

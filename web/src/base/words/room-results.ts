@@ -31,8 +31,8 @@ export enum Words {
   notYet = "Not yet",
   notSolved = "Not solved",
   unchecked = "Unchecked",
-  solvedAbout = "This browser replayed the attempt, and it reaches the goal.",
-  notYetAbout = "The latest attempt has not reached the goal.",
+  solvedAbout = "This is the student's shortest solution. This browser replayed it, and it reaches the goal.",
+  notYetAbout = "No attempt has reached the goal. This is the latest.",
   notSolvedAbout = "The student's browser reported a solution, but the replay in this browser doesn't reach the goal.",
   uncheckedAbout = "The student's browser reported a solution. It counts once this browser has replayed it.",
   actions = "Actions",
@@ -65,11 +65,15 @@ export const pollHeading = (q: number, text: string): string => `Poll ${q}: ${te
 export const pollCorrectHeading = (q: number): string => `Poll ${q} correct`;
 export const correct = (n: number, of: number): string => `${n} of ${of} correct`;
 export const answeredBy = (n: number, of: number): string => `${n} of ${of} answered`;
+export const answers = (n: number): string => `${n} ${plural(n, "answer", "answers")}`;
+export const correctAnswers = (n: number, of: number): string => `${n} of ${answers(of)} correct`;
 export const correctAnswer = (text: string): string => `The correct answer is “${text}”.`;
 export const pollsOpen = (n: number): string => `${plural(n, "A poll is", `${n} polls are`)} still open.`;
-const chose = (n: number, option: string): string => `${n} ${plural(n, "student", "students")} chose “${option}”.`;
-export const hardest = (q: number, n: number, option: string): string => `Poll ${q} was the hardest: ${chose(n, option)}`;
-export const commonMistake = (q: number, n: number, option: string): string => `Poll ${q}’s most common mistake: ${chose(n, option)}`;
+export const chose = (n: number, option: string): string => `${n} ${plural(n, "student", "students")} chose “${option}”.`;
+export const votesFor = (n: number, option: string): string => `“${option}” got ${n} ${plural(n, "vote", "votes")}.`;
+export const hardest = (q: number, mistake: string): string => `Poll ${q} was the hardest: ${mistake}`;
+export const commonMistake = (q: number, mistake: string): string => `Poll ${q}’s most common mistake: ${mistake}`;
+export const pollResult = (q: number, summary: string): string => `Poll ${q}: ${summary}.`;
 
 export const challenge = (c: number): string => `Challenge ${c}`;
 export const challengeHeadings = (c: number, goal: string): string[] => [`Challenge ${c} solved: ${goal}`, `Challenge ${c} tries`];

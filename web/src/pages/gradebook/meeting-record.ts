@@ -9,7 +9,7 @@ import type { Refusal } from "../../clients/room-client/model";
 import { roomResults } from "../../assembly/room/records";
 import { Words } from "../../base/words/gradebook";
 import { Words as Results } from "../../base/words/results";
-import { byStudent, savedColumn } from "./saved-columns";
+import { byStudent, savedColumn, scoresOf, type Scores } from "./saved-columns";
 
 /** One use of a room. source is absent while it opens. */
 interface Visit {
@@ -19,15 +19,13 @@ interface Visit {
 }
 
 export class MeetingRecord {
-  /** By student ID. Absent until they are loaded. */
-  columns: readonly SavedColumn[] | undefined;
-  replay: string | undefined;
   /** Why the columns may still change. */
   incomplete: string | undefined;
   /** When its room was last opened, by this browser's clock. */
   visited = 0;
   roomGone = false;
-  #headline: string | undefined;
+  #scores: Scores | undefined;
+  readonly #pollLinks = new Map<number, string>();
   #participants: MeetingResults["participants"] | undefined;
   #loadedVersion = "";
   /** What the room last showed, by participant number. */
@@ -44,8 +42,18 @@ export class MeetingRecord {
     private readonly saved: () => void,
   ) {}
 
+  /** By student ID. Absent until they are loaded. */
+  get columns(): readonly SavedColumn[] | undefined {
+    return this.#scores?.columns;
+  }
+
   get headline(): string | undefined {
-    return this.meeting.headline ?? this.#headline;
+    return this.#scores?.headline?.text;
+  }
+
+  /** The link to the headline's run, once the room has been open. */
+  get replay(): string | undefined {
+    return this.#pollLinks.get(this.#scores?.headline?.poll ?? 0);
   }
 
   get problem(): string | undefined {
@@ -63,7 +71,7 @@ export class MeetingRecord {
       this.#loadedVersion = version;
       this.#loadProblem = undefined;
       if (saved) {
-        this.columns = columns;
+        this.#scores = scoresOf(columns, this.meeting);
         this.#saveStarted = false;
         this.incomplete = undefined;
       }
@@ -87,12 +95,13 @@ export class MeetingRecord {
   roomCell(index: number, student: string, projected: boolean): Cell | undefined {
     const column = this.#visit?.source?.columns[index], shown = this.columns?.[index];
     if (!column || column.kind !== shown?.kind) return undefined;
+    const inRoom = this.#computed?.[index]?.cells ?? {}, counted = new Map<string, string>();
     for (const [p, id] of Object.entries(this.#participants ?? {})) {
-      const cell = id === student ? column.cell(p, projected) : "";
-      const counted = typeof cell !== "string" && this.#computed?.[index]?.cells[p]?.text === shown.cells[student]?.text;
-      if (counted) return cell;
+      const cell = inRoom[p], { text, actions = cell?.actions } = shown.cells[id] ?? {};
+      if (cell && !counted.has(id) && cell.text === text && cell.actions === actions) counted.set(id, p);
     }
-    return undefined;
+    const cell = column.cell(counted.get(student) ?? "", projected, [...counted.values()]);
+    return typeof cell === "string" ? undefined : cell;
   }
 
   #leave(): void {
@@ -126,8 +135,6 @@ export class MeetingRecord {
     const source = this.#visit?.source;
     if (!source) return;
     this.#computed = source.columns.map((column) => savedColumn(column, source.names));
-    this.#headline = source.headline;
-    this.replay = source.replay;
     if (!this.meeting.saved) this.incomplete = source.incomplete;
     this.#showComputed();
     void this.#save();
@@ -135,7 +142,9 @@ export class MeetingRecord {
 
   #showComputed(): void {
     const students = this.#participants;
-    if (!this.meeting.saved && students) this.columns = this.#computed?.map((column) => byStudent(column, students));
+    if (!this.meeting.saved && students) this.#scores = this.#computed && scoresOf(this.#computed.map((column) => byStudent(column, students)), this.meeting);
+    const poll = this.#scores?.headline?.poll ?? 0, link = this.#visit?.source?.pollLink(poll);
+    if (link) this.#pollLinks.set(poll, link);
     this.changed();
   }
 
@@ -144,7 +153,7 @@ export class MeetingRecord {
     if (!final || this.meeting.saved || this.#saveStarted) return;
     this.#saveStarted = true;
     try {
-      await api.saveResults(this.teacher, this.meeting.id, final, this.#headline ?? "");
+      await api.saveResults(this.teacher, this.meeting.id, final, this.headline ?? "");
       this.#roomProblem = undefined;
       this.saved();
     } catch (e) {

@@ -9,7 +9,7 @@ import * as Say from "../../../base/words/room-results";
 import { Words } from "../../../base/words/room-results";
 import { buttons, checks, detail, later, part, replayLink, steps } from "../detail";
 import type { Cell } from "../model";
-import type { RoomColumn, Section, Students } from "./columns";
+import { scored, type RoomColumn, type Section, type Students } from "./columns";
 import type { Play, Take } from "./history";
 
 /** The first two return undefined until the engine has answered. */
@@ -105,17 +105,12 @@ function partsOfPanel({ choices, debrief }: Result, others: readonly Result[], s
   ];
 }
 
-function roundColumn({ protocol, round, time, n, parts }: Round, students: Students, games: Games): RoomColumn & { readonly harmful: number; readonly pending: readonly Play[] } {
+function roundColumn({ protocol, round, time, n, parts }: Round, students: Students, games: Games): RoomColumn & { readonly pending: readonly Play[] } {
   const game = games.roleplay(protocol), kind = Say.round(game?.title ?? protocol, round + 1, time), title = game?.rounds[round]?.title ?? "";
   const results = new Map([...parts].map(([p, own]) => [p, game && resultsOf(own, games)]));
-  const count = (blame: Blame): number => [...results.values()].filter((r) => r?.counted.blame === blame).length;
-  // A round that is unfinished, perhaps because the teacher cut it short, counts neither for nor against anyone.
-  const finished = [...results.values()].filter((r) => !r || r.counted.debrief).length;
-  return {
-    id: `round ${protocol} ${round} ${time}`, n, kind, title,
-    summary: finished ? Say.playedSafely(count("safe"), finished) : Words.unfinished, share: count("safe") / Math.max(finished, 1),
-    counts: time === 1 && finished > 0, blank: Words.didNotPlay,
-    harmful: count("blamed"), pending: [...parts].filter(([p]) => !results.get(p)).map(([, { play }]) => play),
+  const finished = [...results.values()].some((r) => !r || r.counted.debrief);
+  const column = scored({
+    id: `round ${protocol} ${round} ${time}`, n, kind, title, counts: time === 1 && finished, blank: Words.didNotPlay,
     headings: Say.roundHeadings(kind),
     cell(name) {
       const p = students.get(name) ?? 0, own = parts.get(p), found = results.get(p);
@@ -126,16 +121,18 @@ function roundColumn({ protocol, round, time, n, parts }: Round, students: Stude
         verdict: verdictOf(counted), text: Say.roleAndChoices(role, choices.join(", ") || Words.noChoice),
         aside: (blame && Say.blameAsides[blame]) || (!debrief ? Words.unfinished : others.length ? Words.rewound : ""),
         values: [role, choices.join(", ") || undefined, blame && Say.blames[blame]],
+        ...(blame === "blamed" ? { round: "harmful" } : debrief ? {} : { round: "unfinished" }),
         revision: JSON.stringify(others.map((other) => [other.choices, other.blame])),
         detail: (shown) => detail(kind, Say.heading(shown, outcomeOf(counted)), [title, Say.playedAs(role, own.play.table), others.length > 0 && Words.rewoundAbout],
           ...partsOfPanel(counted, others, own.seat, games)),
       };
     },
-  };
+  }, { of: "round", number: round + 1 }, students);
+  return { ...column, pending: [...parts].filter(([p]) => !results.get(p)).map(([, { play }]) => play) };
 }
 
 export function roundSection(plays: readonly Play[], students: Students, games: Games): Section {
   const columns = roundsOf(plays, students).map((round) => roundColumn(round, students, games));
-  const [worst] = columns.filter((c) => c.harmful > 0).sort((a, b) => b.harmful - a.harmful), pending = new Set(columns.flatMap((c) => c.pending)).size;
-  return { columns, headline: worst && Say.harmHeadline(worst.title, worst.harmful), incomplete: pending ? Say.roundsPending(pending) : undefined };
+  const pending = new Set(columns.flatMap((c) => c.pending)).size;
+  return { columns, incomplete: pending ? Say.roundsPending(pending) : undefined };
 }

@@ -8,20 +8,21 @@ import { Views } from "../../roles/room/views";
 import { runBuild } from "../../../clients/room-client/engines";
 import { ofKind, type Entry } from "../../../clients/room-client/frames";
 import type { Pass, Refusal } from "../../../clients/room-client/model";
-import { attemptText, deleteStudent, roomResults, type AttemptResult, type RoomResults } from "../../../assembly/room/records";
+import { attemptText, deleteStudent, roomResults, type RoomResults } from "../../../assembly/room/records";
 import { buildOf, partsOf, questionsOf } from "../../../clients/room-client/state";
 import * as Say from "../../../base/words/room-results";
 import { Words } from "../../../base/words/room-results";
 import { confirmed, part } from "../detail";
 import type { Source } from "../model";
 import { challengeSection } from "./challenges";
-import { Claims } from "./claims";
+import { Claims, type Claim } from "./claims";
 import type { RoomColumn, Section, Students } from "./columns";
 import { Feed } from "./feed";
 import { History, type Occasion } from "./history";
 import { pollSection } from "./polls";
 import { Replays } from "./replays";
 import { roundSection } from "./rounds";
+import { headlineOf } from "./scores";
 
 /** Changes are batched for this long, in ms. */
 const buildDelay = 30;
@@ -123,8 +124,8 @@ export class RoomSource implements Source {
     this.#buildSoon();
   }
 
-  async #check({ c, p }: AttemptResult): Promise<boolean | undefined> {
-    const text = await attemptText(this.pass, c, p), challenge = this.#reading?.history.challenges[c - 1];
+  async #check({ c, p, digest }: Claim): Promise<boolean | undefined> {
+    const text = await attemptText(this.pass, c, p, digest), challenge = this.#reading?.history.challenges[c - 1];
     return challenge && this.#reading?.replays.check(challenge, c, text);
   }
 
@@ -139,8 +140,11 @@ export class RoomSource implements Source {
     return this.#games.get(protocol);
   }
 
-  /** Returns undefined until the link is ready. The headline does without one that fails. */
-  #headlineLink({ links, replays }: Reading, poll: Occasion): string | undefined {
+  /** The link to the run at poll q, or undefined until it is ready. A headline does without one that fails. */
+  pollLink(q: number): string | undefined {
+    const poll = this.#reading?.history.polls[q - 1];
+    if (!this.#reading || !poll) return undefined;
+    const { links, replays } = this.#reading;
     if (!links.has(poll)) {
       links.set(poll, undefined);
       replays.pollLink(poll).then((href) => {
@@ -155,7 +159,7 @@ export class RoomSource implements Source {
     const { results } = this.#feed, { state } = history, students = this.#students;
     const polls = questionsOf(state, new Map(), log).flatMap((question, i) => {
       const occasion = history.polls[i], stored = results.polls[i];
-      return occasion && stored ? [{ question, occasion, results: stored, offered: ofKind(log[occasion.n - 1], "ask")?.options ?? [] }] : [];
+      return occasion && stored ? [{ question, occasion, results: stored }] : [];
     });
     const challenges = history.challenges.map((occasion, i) => {
       const { goal = "", text = "" } = ofKind(log[occasion.n - 1], "challenge") ?? {};
@@ -166,8 +170,8 @@ export class RoomSource implements Source {
       challengeSection(challenges, students, {
         all: results.attempts,
         holds: (attempt) => this.#claims.holds(attempt),
-        text: ({ c, p }) => attemptText(this.pass, c, p),
-        link: ({ c }, text) => replays.attemptLink(history.challenges[c - 1] as Occasion, c, text),
+        text: ({ c, p, digest }) => attemptText(this.pass, c, p, digest),
+        link: (c, text) => replays.attemptLink(history.challenges[c - 1] as Occasion, c, text),
       }),
       roundSection(history.plays, students, {
         roleplay: (protocol) => this.#roleplay(protocol),
@@ -190,14 +194,15 @@ export class RoomSource implements Source {
     const reading = this.#reading, { results } = this.#feed;
     const listed = results.people.filter(({ teaches, removed }) => !teaches && (!removed || this.meeting));
     this.#students = new Map(listed.map(({ name, p }) => [this.meeting ? String(p) : name, p]));
-    const sections = reading ? this.#sections(reading) : [], notable = sections.find((s) => s.about) ?? sections.findLast((s) => s.headline);
+    const sections = reading ? this.#sections(reading) : [];
     const trouble = this.#feed.trouble ?? (this.#failed ? Words.engineFailed : reading?.exact === false ? Words.otherBuild : undefined);
     this.#views.sweep();
     this.names = [...this.#students.keys()];
     this.columns = sections.flatMap((s) => s.columns).sort((a, b) => a.n - b.n);
     this.title = reading && partsOf(reading.history.state, reading.log).find((p) => p.visit ?? p.shown)?.title;
-    this.headline = notable?.headline;
-    this.replay = reading && notable?.about && this.#headlineLink(reading, notable.about);
+    const { text, poll = 0 } = headlineOf(this.columns.map(({ sheet }) => sheet)) ?? {};
+    this.headline = text;
+    this.replay = this.pollLink(poll);
     this.incomplete = [trouble, ...sections.map((s) => s.incomplete)].filter(Boolean).join(" ") || undefined;
     const caughtUp = !this.#feed.trouble && !this.#failed && this.#entriesRead >= results.n;
     this.complete = caughtUp && !sections.some((s) => s.incomplete);
