@@ -62,11 +62,11 @@ func TestAStudentSolvesAPlannedChallengeByWaitingAndActing(t *testing.T) {
 			student.until("the visit counts", fmt.Sprintf(`lab.room.view.frame.challenge.did === %d`, 3*round+i+1))
 		}
 	}
-	awaitSolved(teacher, student)
-	student.pressOnPage("Start over")
+	student.pressOnPage("Start over") // which doesn't wait for the check
 	student.until("the solution is kept", `lab.room.trying.acts === 0 && lab.room.trying.kept && document.querySelector('.ql-attempt').innerText.includes('Your solution is saved')`)
 	student.pressOnPage("Replay your solution")
 	student.until("it is replayed", `lab.room.view.frame.challenge?.did === 6`)
+	awaitSolved(teacher, student)
 
 	teacher.click(`document.querySelector('.ql-tries button')`)
 	teacher.until("the attempt is at its last action", `lab.room.trying && lab.room.view?.frame.challenge?.did === 6`)

@@ -32,8 +32,8 @@ export class Attempts {
   readonly #submitter: Submitter;
   readonly #solutions: Solutions;
   #now: Omit<Trying, "kept"> | undefined;
-  /** How many actions the run had when it was last stored. */
-  #actions = 0;
+  /** The attempt's lines as of the run's last change. */
+  #text = "";
   #session: Attempt | undefined;
   #saving: ReturnType<typeof setTimeout> | undefined;
   #judged: { readonly text: string; readonly verdict: AttemptVerdict } | undefined;
@@ -149,18 +149,17 @@ export class Attempts {
 
   /** Something may have been done. A new action is stored at once, and sent when it has been checked against the goal. */
   #did(): void {
-    const actions = this.#session?.run.actions.length ?? 0;
-    if (actions !== this.#actions) void this.#store().catch(() => undefined);
-    this.#actions = actions;
+    void this.#store().catch(() => undefined);
     clearTimeout(this.#saving);
     this.#saving = setTimeout(() => this.#send(), saveAfter);
   }
 
   async #store(): Promise<void> {
     const session = this.#session, now = this.#now;
-    if (!session || now?.p !== this.room.me) return;
+    if (!session || !now) return;
     const { acts } = await session.deeds(), text = acts.join("\n");
-    if (now.replay && text === now.opened) return;
+    if (session === this.#session) this.#text = text;
+    if (now.p !== this.room.me || (now.replay && text === now.opened)) return;
     if (this.#now?.replay && session === this.#session) this.#now = { ...this.#now, replay: false };
     if (text === (this.#submitter.attempt(now.c)?.frame.text ?? "")) return;
     if (text) this.#solutions.note({ c: now.c, text });
@@ -180,13 +179,13 @@ export class Attempts {
     const session = this.#session, now = this.#now;
     if (!session || !now) return;
     const restarts = this.#restarts;
-    const { acts } = await session.deeds(), text = acts.join("\n"), asked = this.#actions;
+    const { acts } = await session.deeds(), text = acts.join("\n");
     const verdict = await this.#verdict(session, text), goal = verdict?.reached ?? false;
     const own = now.p === this.room.me && !(now.replay && text === now.opened);
     if (own) this.#solutions.checked({ c: now.c, text }, goal);
     if (restarts !== this.#restarts) return;
     // An action during the check has stored a newer text.
-    if (session === this.#session && asked !== this.#actions) return;
+    if (session === this.#session && text !== this.#text) return;
     if (own && (text || goal || this.#submitter.attempt(now.c))) this.#submitter.put({ m: "try", c: now.c, text, acts: acts.length, goal });
     if (session === this.#session && this.#now) this.#now = { ...this.#now, acts: acts.length, goal, missed: goal ? undefined : (verdict?.says ?? verdict?.text) };
   }
