@@ -51,7 +51,7 @@ same("after a merge", said(asked, "abbd"), ["2 of 3 answered, 67%", "2 of 3 corr
 same("a second vote gives no better chance", totalOf(gradebook(asked, "abcc").columns, "c"), { right: 0, of: 1, unchecked: false });
 same("after removals", said(asked, "a--d"), ["1 of 2 answered, 50%", "2 of 2 correct, 100%", "Poll 2: 2 of 2 correct."]);
 
-const stored = asked.map(({ scoring: _, ...column }) => column);
+const stored = asked.map((column) => JSON.parse(JSON.stringify({ ...column, scoring: undefined })) as SavedColumn);
 same("a meeting that was saved without scoring", said(stored, "abbd"), ["3 of 4 answered, 75%", "2 of 4 correct, 50%", "As saved."]);
 
 // A claim is true if its digest says so. Device 3 solved the challenge and started over, and device 5 later made a shorter, false claim.
