@@ -41,6 +41,10 @@ func (h *Rooms) startMeeting(ctx context.Context, from string, o wire.Opening) (
 		o.In = &pass
 		_, err = h.goesOn(ctx, from, o)
 	}
+	var room classes.Room
+	if err == nil && !isNew {
+		room, err = meetingRooms{h}.Inspect(ctx, seat.Room)
+	}
 	if err != nil {
 		return wire.Pass{}, err
 	}
@@ -48,7 +52,7 @@ func (h *Rooms) startMeeting(ctx context.Context, from string, o wire.Opening) (
 	if script, err := scenario.Parse(o.Scenario, h.Protocol); err == nil { // the log has the error
 		topic.Protocol = script.Cluster.Protocol.Name
 	}
-	return pass, store.Cover(ctx, seat, topic)
+	return pass, store.Cover(ctx, seat, topic, room)
 }
 
 func passOf(seat classes.Seat, key string) wire.Pass {

@@ -328,7 +328,7 @@ func TestWhoHasAnsweredAndTriedIsKnownAgainAfterARestart(t *testing.T) {
 	if f := c.hear("votes"); !strings.Contains(string(f.text), `"q":1,"who":[1]`) {
 		t.Errorf("%s", f.text)
 	}
-	if f := c.hear("tries"); !strings.Contains(string(f.text), `"c":1,"t":[{"p":1,"acts":3}]`) {
+	if f := c.hear("tries"); !strings.Contains(string(f.text), `"c":1,"t":[{"p":1,"acts":3,"digest":"`) {
 		t.Errorf("%s", f.text)
 	}
 	c.do(`"is":"close","q":1`)

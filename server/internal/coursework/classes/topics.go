@@ -16,13 +16,9 @@ type openedPlan struct {
 	Activity int    `json:"activity"` // of the room at that time
 }
 
-// Cover notes that the meeting of a teacher's seat has reached a topic.
-func (s Store) Cover(ctx context.Context, seat Seat, topic Topic) error {
+// Cover notes that the meeting of a teacher's seat has reached a topic. room is the state of its room, and is empty for a new one.
+func (s Store) Cover(ctx context.Context, seat Seat, topic Topic, room Room) error {
 	topic.Plan, topic.Title = shorten(topic.Plan, titleMax), shorten(topic.Title, titleMax)
-	room, err := s.Rooms.Inspect(ctx, seat.Room)
-	if err != nil {
-		return err
-	}
 	return s.update(ctx, seat.Class, s.stored(seat.Class), func(ctx context.Context, c *class) error {
 		return c.editMeeting(ctx, seat.Room, func(m *meeting) {
 			if topic.Plan == "" {
