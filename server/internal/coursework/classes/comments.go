@@ -19,6 +19,17 @@ type comment struct {
 	row string // set on reading
 }
 
+// with combines two rows' comments on one submission. The later one stands, but until it is released, the student still sees the other.
+func (c comment) with(other comment) comment {
+	if other.Written > c.Written {
+		c, other = other, c
+	}
+	if c.At == 0 {
+		c.Released, c.At = other.Released, other.At
+	}
+	return c
+}
+
 // comments has at most one comment on each submission, and one that stands alone.
 type comments []comment
 
@@ -83,7 +94,12 @@ func (s Store) Comment(ctx context.Context, r Request) (done struct{}, _ error) 
 			return err
 		}
 		edited.Text, edited.Written = r.Comment, max(c.now(), edited.Written+1)
-		if err := c.keepComment(ctx, r.Homework, edited); err != nil {
+		err = c.editReview(ctx, r.Homework, edited.row, func(stored *review) {
+			own := stored.Comments.on(edited.SHA256)
+			edited.Released, edited.At = own.Released, own.At // another row's release must leave with that row
+			stored.Comments.set(edited)
+		})
+		if err != nil {
 			return err
 		}
 		return c.keepHomework(ctx, r.Homework)
@@ -120,10 +136,6 @@ func (c *class) commentToEdit(ctx context.Context, r Request) (comment, error) {
 	return comment{}, errNoSubmission
 }
 
-func (c *class) keepComment(ctx context.Context, homework string, edited comment) error {
-	return c.editReview(ctx, homework, edited.row, func(stored *review) { stored.Comments.set(edited) })
-}
-
 // releaseComments shows a student the latest text of each comment.
 func (c *class) releaseComments(ctx context.Context, homework string, all comments, at int64) error {
 	for _, pending := range all {
@@ -131,7 +143,7 @@ func (c *class) releaseComments(ctx context.Context, homework string, all commen
 			continue
 		}
 		pending.Released, pending.At = pending.Text, at
-		if err := c.keepComment(ctx, homework, pending); err != nil {
+		if err := c.editReview(ctx, homework, pending.row, func(stored *review) { stored.Comments.set(pending) }); err != nil {
 			return err
 		}
 	}

@@ -74,9 +74,7 @@ func (c *class) combineReviews(ctx context.Context, homework string, rows []stri
 		for _, written := range own.Comments {
 			written.row = row
 			all.lastRelease = max(all.lastRelease, written.At)
-			if written.Written >= all.Comments.on(written.SHA256).Written {
-				all.Comments.set(written)
-			}
+			all.Comments.set(written.with(all.Comments.on(written.SHA256)))
 		}
 	}
 	lost, err := c.lostGrades(ctx)
