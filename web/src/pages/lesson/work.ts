@@ -29,7 +29,7 @@ function review(answers: LessonAnswers, items: readonly Item[]): HTMLElement {
     h("p", {}, Say.scoring(new Set(items.map(({ kind }) => kind)))));
 }
 
-function lessonWork({ work: name, spec }: Material, language: string, answers: LessonAnswers): Work {
+export function lessonWork({ work: name, spec }: Material, language: string, answers: LessonAnswers): Work {
   const items = itemsOf(spec);
   let loading = false;
   answers.key = { language, items, guess: (id, value) => amount(value, (document.getElementById(id)?.dataset["unit"] ?? "number") as Unit) };

@@ -10,8 +10,11 @@ import { commonGlobals, InlineWorker, MemoryStorage } from "./globals";
 import type * as Page from "./page";
 import { Socket, type Network } from "./socket";
 
-const [server = "", control = "", pageFile = "", ...scriptArgs] = process.argv.slice(2);
+const [serverAddress = "", control = "", pageFile = "", ...scriptArgs] = process.argv.slice(2);
 const pageCode = readFileSync(pageFile, "utf8");
+
+/** The address of the server. */
+export const server = serverAddress;
 
 /** The arguments that the Go test passed. */
 export const args: readonly string[] = scriptArgs;
