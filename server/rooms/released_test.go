@@ -131,7 +131,7 @@ func losses(path string, got, want any) (found []string) {
 		members, _ := got.(map[string]any)
 		for name, value := range want {
 			// These are not stored. They follow the server's clock and flags, or are a hash of responses that may gain members.
-			if name != "now" && name != "deletesMax" && name != "revision" {
+			if computed := name == "now" || name == "deletesMax" || name == "revision"; !computed || members[name] == nil {
 				found = append(found, losses(path+"."+name, members[name], value)...)
 			}
 		}
