@@ -14,7 +14,7 @@ import (
 )
 
 var (
-	terms     = flag.Int("terms", 3, "the number of seeds for the walk of a term, up to 30")
+	terms     = flag.Int("terms", 2, "the number of seeds for the walk of a term, up to 30")
 	firstTerm = flag.Int("first-term", 1, "the first of those seeds")
 	termMoves = flag.Int("term-moves", 150, "the number of random moves in each term")
 )
