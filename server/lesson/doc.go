@@ -164,7 +164,7 @@
 //
 // The browser stores the reader's attempts under ql-lesson-ID (web/src/pages/lesson/record.ts), and written answers in the draft store.
 // Under ql-progress it stores the dates on which each lesson was first {"seen": …} and {"done": …}. A lesson is done when all challenges
-// are won, or all predictions and questions are answered. A run that began as the sample solution is no win. [data-anew] clears all
+// are won, or all predictions and questions are answered. A run that began as the sample solution is no win. button[data-anew] clears all
 // this, and keeps the answers as an earlier version. If the lesson is assigned, the best attempts become the submission: see package
 // protocols/play/answerkey.
 package lesson

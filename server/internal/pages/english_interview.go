@@ -26,7 +26,7 @@ func englishInterview() InterviewWords {
 		Cases:       "Select all that apply",
 		CasesOne:    "Select one",
 		CasesAside:  "the simulator runs each case",
-		KeptText:    "Your answer and selections are saved in this browser’s local storage, under {key}, {progress}, ql-draft and ql-earlier. They are never uploaded. Clearing keeps a copy under Earlier versions, until you delete all versions. A finished practice session keeps its review until you start another.",
+		KeptText:    "Your answer and selections are saved in this browser’s local storage, under {key}, {progress}, ql-draft and ql-earlier. They are never uploaded. If you clear them, Earlier versions keeps a copy. A finished practice session keeps its review until you start another.",
 		Forget:      "Clear them and start over",
 		None:        "There are no questions yet.",
 

@@ -7,7 +7,7 @@ func englishLesson() LessonWords {
 		LeftOff:         "You left off at “{section}”",
 		Anew:            "Start over",
 		Kept:            "Saved progress",
-		KeptText:        "Your answers, attempts and last-read section are saved in this browser’s local storage, under {key}, {progress}, ql-draft and ql-earlier. Your answers are uploaded only if you join an assignment of this lesson. Clearing keeps your best answers and what you wrote under Earlier versions, until you delete all versions.",
+		KeptText:        "Your answers, attempts and last-read section are saved in this browser’s local storage, under {key}, {progress}, ql-draft and ql-earlier. Your answers are uploaded only if you join an assignment of this lesson. If you clear them, Earlier versions keeps a copy of your best answers and what you wrote.",
 		Forget:          "Clear them and restart this lesson",
 		Contents:        "In this lesson",
 		Known:           "Skip to the challenge",

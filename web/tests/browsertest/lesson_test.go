@@ -271,11 +271,14 @@ func TestAReaderWhoComesBackFindsThePlaceAndCanStartAnew(t *testing.T) {
 	}
 	comesBack(`location.reload()`)
 	p.must("the section has a link", `document.querySelector('ql-left-off a').hash === '#curtain' && document.querySelector('ql-left-off').textContent.startsWith('You were at “A curtain”')`)
+	p.until("the answers can be cleared", `does(document.querySelector('button[data-anew]').parentElement, 'Earlier versions')`)
+	p.click(`document.querySelector('ql-left-off a')`)
+	p.until("the link leads there", `location.hash === '#curtain'`)
 	p.must("what was answered is answered", `form('.ql-question').querySelector('[value=B]').checked`)
-	comesBack(`(document.querySelector('[data-anew]').click(), scrollBy(0, 900))`) // what happens until the page is gone is forgotten, too
+	comesBack(`(document.querySelector('button[data-anew]').click(), scrollBy(0, 900))`) // what happens until the page is gone is forgotten, too
 	p.must("nothing is chosen, and there is no place to go back to", `!form('.ql-question').querySelector(':checked') && !document.querySelector('ql-left-off').textContent`)
 	p.must("it stands at its beginning", `scrollY === 0`)
-	p.click(`does(document.querySelector('[data-anew]').parentElement, 'Earlier versions')`)
+	p.click(`does(document.querySelector('button[data-anew]').parentElement, 'Earlier versions')`)
 	p.until("what was cleared can be read", `document.querySelector('.ql-versions pre')?.textContent.includes('Question 1: B')`)
 	p.click(`document.querySelector('.ql-versions .main')`)
 	p.until("and restored", `form('.ql-question').querySelector('[value=B]').checked`)

@@ -3,7 +3,7 @@
 import { plural } from "./put";
 
 export enum Words {
-  erase = "Delete all versions",
+  erase = "Delete everything",
   eraseQuestion = "Delete your answers and progress on this page, and all their earlier versions, from this browser? This can’t be undone. Anything that you sent to an assignment stays there.",
 }
 

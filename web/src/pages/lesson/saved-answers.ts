@@ -17,7 +17,7 @@ export function showSubmission(text: string): string {
 export function serveSavedAnswers(article: HTMLElement, answers: LessonAnswers): void {
   // Without the place in the address, so that it begins at its beginning.
   const reopen = (): void => location.replace(location.pathname + location.search);
-  const anew = article.querySelector("[data-anew]");
+  const anew = article.querySelector("button[data-anew]");
   anew?.addEventListener("click", () => {
     if (!answers.clear()) return;
     answers.record.notes.forget();
