@@ -86,7 +86,7 @@ export class ScenarioEditor {
         h("button", { type: "button", class: "ql-b", click: () => void this.#copy() }, icon("copy"), Words.copy),
         // Without the Clipboard API, the user can still paste with the keyboard.
         "clipboard" in navigator ? h("button", { type: "button", class: "ql-b", click: () => void this.#paste() }, icon("paste"), Words.paste) : null,
-        versionsButton({ draft: () => kept.draft, restore: (text) => this.#restore(text) }),
+        versionsButton({ draft: () => kept.draft, text: () => this.#value, restore: (text) => this.#restore(text) }),
         this.#undo,
         this.#file,
         this.#status,

@@ -18,12 +18,6 @@ interface Entry extends Version {
   readonly draft?: Draft;
 }
 
-/** The lines of a text that are not in the editor. */
-function onlyIn(text: string, current: string): string[] {
-  const known = new Set(current.split("\n"));
-  return text.split("\n").filter((line) => line.trim() !== "" && !known.has(line));
-}
-
 class VersionsDialog {
   readonly element: HTMLDialogElement;
   readonly #list = h("div", { class: "list" });
@@ -45,8 +39,18 @@ class VersionsDialog {
     return text === undefined ? "" : (this.host.show?.(text) ?? text);
   }
 
+  get #current(): string | undefined {
+    return this.host.text?.() ?? this.host.draft().current?.text;
+  }
+
+  /** The lines of a version that the editor lacks. */
+  #missing(text: string): string[] {
+    const known = new Set(this.#readable(this.#current).split("\n"));
+    return text.split("\n").filter((line) => line.trim() !== "" && !known.has(line));
+  }
+
   draw(): void {
-    const draft = this.host.draft(), { earlier } = draft;
+    const draft = this.host.draft(), current = this.#current, earlier = [draft.current ?? [], draft.earlier].flat().filter(({ text }) => text !== current);
     const others = (this.host.open ? new Drafts(draft.subject).list() : []).flatMap((d): Entry[] => (d.id !== draft.id && d.current ? [{ ...d.current, draft: d }] : []));
     const first = earlier[0] ?? others[0];
     const section = (title: string, entries: readonly Entry[]): HTMLElement | false =>
@@ -57,13 +61,13 @@ class VersionsDialog {
   }
 
   #row(entry: Entry, checked: boolean): HTMLElement {
-    const text = this.#readable(entry.text), [sample] = onlyIn(text, this.#readable(this.host.draft().current?.text));
+    const text = this.#readable(entry.text), [sample = text.trim().split("\n")[0]] = this.#missing(text);
     return h("label", {}, h("input", { type: "radio", name: this.#group, checked, change: () => this.#choose(entry) }),
-      h("span", {}, h("b", {}, Say.saved(entry.at)), ` · ${Say.lines(text.trimEnd().split("\n").length)}`, h("small", {}, sample?.trim() ?? Words.nothingMore)));
+      h("span", {}, h("b", {}, Say.saved(entry.at)), ` · ${Say.lines(text.trimEnd().split("\n").length)}`, h("small", {}, sample?.trim())));
   }
 
   #choose(entry: Entry | undefined): void {
-    const text = this.#readable(entry?.text), differs = new Set(onlyIn(text, this.#readable(this.host.draft().current?.text)));
+    const text = this.#readable(entry?.text), differs = new Set(this.#missing(text));
     this.#chosen = entry;
     this.#preview.hidden = this.#use.hidden = !entry;
     this.#delete.hidden = !entry?.draft || entry.draft.id === mainId;

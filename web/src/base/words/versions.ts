@@ -7,8 +7,7 @@ export const Words = {
   thisDraft: "This draft",
   otherDrafts: "Your other drafts",
   none: "There are none yet. Whenever your text is replaced, the previous one appears here.",
-  nothingMore: "Your current text has all of its lines",
-  preview: "The chosen version. Lines that your current text doesn’t have are highlighted.",
+  preview: "The chosen version",
   restore: "Restore this version",
   openDraft: "Open this draft",
   deleteDraft: "Delete this draft",
@@ -23,4 +22,4 @@ export const saved = (at: number): string =>
 export const lines = (n: number): string => `${number(n)} ${plural(n, "line", "lines")}`;
 
 export const limits = (versions: number, characters: number): string =>
-  `Restoring keeps your current text here too. This browser keeps ${versions} versions of each draft, and ${number(characters)} characters in all. Beyond that, it drops the most similar ones.`;
+  `The highlighted lines aren’t in your current text. If you restore a version, that text is kept too. This browser keeps ${versions} versions of each draft, and ${number(characters)} characters in all. Beyond that, it drops the most similar ones.`;

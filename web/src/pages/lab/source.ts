@@ -3,7 +3,7 @@
 import { fill, h } from "../../base/dom/dom";
 import { Lazy } from "../../base/dom/lazy";
 import type { Draft } from "../../base/drafts/draft";
-import { Drafts } from "../../base/drafts/drafts";
+import { Drafts, mainId } from "../../base/drafts/drafts";
 import { versionsButton } from "../../base/drafts/versions-button";
 import { Words as DraftWords } from "../../base/words/drafts";
 import * as Say from "../../base/words/lab";
@@ -41,6 +41,7 @@ export class Source {
   readonly #message = part("message");
   readonly #keys = this.#message.textContent ?? "";
   readonly #keep = button(Words.saveAsDraft, () => this.#change(() => this.#open.saveAsMain(), Words.savedAsDraft));
+  readonly #toMain = button(Words.openMain, () => this.#change(() => this.#open.openNamed(mainId)));
   readonly #open: OpenCode;
   readonly #editor = new Lazy(() => this.#createEditor());
   #notes: Notes = { executed: [], suspect: 0, problem: undefined };
@@ -60,6 +61,7 @@ export class Source {
     const picker = h("input", { type: "file", accept: ".py,.star,.txt", hidden: true, change: () => void this.#openFile(picker) });
     const versions = versionsButton({
       draft: () => this.#open.draft,
+      text: () => this.code,
       restore: (code) => this.#change(() => this.#open.replace(code), DraftWords.restored),
       open: (draft) => this.#openDraft(draft),
     }, "ql-b quiet");
@@ -188,6 +190,7 @@ export class Source {
     else if (message) this.say(message, false, action);
     else if (inRoom) this.say(Words.fromRoom, false, this.#keep);
     else if (separate && !this.options.examples) this.say(Words.separateDraft, false, this.#keep);
+    else if (separate) this.say(Words.separateProgram, false, this.#toMain);
     else this.say(this.#keys);
   }
 

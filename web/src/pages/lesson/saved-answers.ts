@@ -28,7 +28,7 @@ export function serveSavedAnswers(article: HTMLElement, answers: LessonAnswers):
     answers.erase();
     reopen();
   };
-  anew?.after(" ", versionsButton({ draft: () => answers.main, restore: (text) => answers.load(text), show: showSubmission }),
+  anew?.after(" ", versionsButton({ draft: () => answers.main, text: () => answers.text(), restore: (text) => answers.load(text), show: showSubmission }),
     " ", h("button", { type: "button", class: "ql-b", click: erase }, Words.erase));
 
   const alert = h("p", { class: "ql-unsaved", role: "alert" }, Drafts.notSaved);

@@ -11,6 +11,7 @@ import type { Library } from "./library";
 /** Outside an exercise, the other drafts are the saved designs, which have a menu. */
 export const designVersions = (workspace: Workspace, { open }: Library, look?: string): HTMLButtonElement => versionsButton({
   draft: () => open.draft,
+  text: () => open.text,
   restore: (text) => void open.replace(text).then(() => workspace.notify(Shared.restored)),
   ...(workspace.graded && { open: (draft) => void open.openDraft(draft) }),
 }, look);
