@@ -131,7 +131,7 @@ func TestATeachersExerciseIsGradedByItsOwnTargets(t *testing.T) {
 	p.until("the title is text", panel+`?.querySelector('h2')?.textContent === 'Quotas <i>now</i>'`)
 	p.must("the brief is the teacher's", panel+`.querySelector('em').textContent === '15'`)
 	p.must("a link stands for the discussion", `!`+panel+`.textContent.includes('Count.') && !!`+panel+`.querySelector('a[href="/answers/quota"]')`)
-	p.must("no reference design is offered", `!`+panel+`.textContent.includes('Load this design')`)
+	p.must("no reference design is offered", `!`+panel+`.textContent.includes('Open a copy of this design')`)
 	p.click(panel + `.querySelector('.act button')`)
 	p.until("only the run with the budget fails", panel+`.querySelector('.status').textContent === '1 of 7 runs failed.'`)
 	p.must("the budget is missed", `[...`+panel+`.querySelectorAll('tr.missed > td')].map((td) => td.textContent).join() === '≤\u00a0179,180'`)
@@ -142,5 +142,5 @@ func TestATeachersExerciseIsGradedByItsOwnTargets(t *testing.T) {
 	s.allow = "/rooms/assignments/about" // there is no such assignment
 	p = open(t, "/design?exercise=rate-limiter&assignment=any", s)
 	p.until("an assigned exercise has hints", panel+`?.querySelector('.hints')`)
-	p.must("but no answer", `!/Load this design|fixed-window limiter/.test(`+panel+`.textContent)`)
+	p.must("but no answer", `!/Open a copy of this design|fixed-window limiter/.test(`+panel+`.textContent)`)
 }

@@ -27,7 +27,7 @@ export enum Words {
   nextHint = "Next hint",
   reference = "A design that passes",
   discussion = "Discussion",
-  loadReference = "Load this design",
+  loadReference = "Open a copy of this design",
   method = "How grading works",
   methodFixed = "Only your parts and services are graded. The exercise supplies the visitors, the load, the faults and the audit.",
   methodFaults = "Faults name roles, such as the queue’s leader, so the runs depend on your design. They are unseen, not secret: grading happens in this browser, and you can open every run. A pass is evidence, not proof.",

@@ -199,7 +199,11 @@ export class OpenDesign {
     if (received) {
       this.#unfollow?.();
       this.#draft = this.#newDraft("room");
-    } else this.#save(text);
+    } else {
+      // Each gesture makes a version. What was typed is saved already.
+      if (text !== this.#draft.current?.text) this.#draft.checkpoint();
+      this.#save(text);
+    }
     this.#tell("edited");
   }
 

@@ -32,6 +32,12 @@ export async function designTab(computer: Computer, exercise: string | undefined
   };
   const common = {
     edit: () => change(() => design.replace(`${open.text}# ${random.words()}\n`)),
+    async twoGestures() {
+      await design.replace(`${open.text}# ${random.words()}\n`);
+      const first = open.text;
+      await change(() => design.replace(`${first}# ${random.words()}\n`));
+      computer.saved(subject, first);
+    },
     paste: () => change(() => design.replace(`${start}# ${random.words()}\n`)),
     undo: () => change(() => design.undo()),
     redo: () => change(() => design.redo()),
