@@ -63,7 +63,7 @@ export class JoinRequests {
       this.#remove(card);
       return restored;
     };
-    const card = this.#card(Same.merged(name, into.name), Same.mergedAbout(into.joined, lost),
+    const card = this.#card(Same.merged(name, into.name), Same.mergedAbout(into.joined, into.devices ?? [], lost),
       [{ label: Same.Words.undo, press: undo }, { label: Same.Words.done, press: () => this.#remove(card) }]);
     this.#confirmation?.remove();
     this.#confirmation = card;

@@ -69,6 +69,7 @@ export enum Words {
   name = "Name",
   rename = "Rename",
   mergeAbout = "Combines this row with the student that you choose, under that student’s name. You can undo it.",
+  undoMergeAbout = "Undoing a merge gives that row back whatever was handed in or answered on its device, also since the merge.",
   mergedRows = "Merged into this row",
   undoMerge = "Undo merge",
   newLink = "New private link",

@@ -41,7 +41,7 @@ export const checkDigits = (digits: Put): string => `Their screen shows ${digits
 export const checkNamesake = (digits: Put): string =>
   `That name is already on the roster. Ask whether the new device shows ${digits}.`;
 export const checkJoined = (digits: Put): string =>
-  `That name is on the roster more than once. Ask whether the new device shows ${digits} when they press their avatar.`;
+  `That name is on the roster more than once. Ask whether the new device shows ${digits}, at the foot of their class page or under their avatar in a meeting.`;
 export const yourDigits = (digits: Put): string => `If your teacher asks, this device’s number is ${digits}.`;
 export const waiting = (n: number): string => `${n} waiting`;
 export const teach = (name: Put): string => `Teach ${name}`;

@@ -28,6 +28,9 @@ export function handedIn(work: readonly { readonly title: string; readonly at: n
   return `Handed in “${last.title}”, ${time(last.at)}${earlier.length > 0 ? `, and ${earlier.length} more before that` : ""}`;
 }
 
+/** A row's label, if another student has the same name. */
+export const namesake = (name: string, digits: string): string => `${name} (device ${digits})`;
+
 export const merged = (name: string, into: string): string => `Merged ${name} into ${into}`;
-export const mergedAbout = (ms: number, lost: boolean): string =>
-  `That student joined ${time(ms)}. ${lost ? "Their earlier devices are signed out." : "All their devices show the same work and grades."}`;
+export const mergedAbout = (ms: number, digits: readonly string[], lost: boolean): string =>
+  `${joined(ms, digits)}. ${lost ? "Their earlier devices are signed out." : "All their devices show the same work and grades."}`;

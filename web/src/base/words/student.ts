@@ -51,7 +51,7 @@ export enum Words {
   yourAnswers = "Your answers",
   yourDesign = "Your design",
   openHomework = "Open the homework",
-  superseded = "This grade is for an earlier version. The one that counts isn’t graded yet.",
+  superseded = "This grade is for an earlier version. The grade for the one that counts isn’t released yet.",
   replaced = "You have replaced this version with a newer one.",
   counts = "This version counts.",
   doesNotCount = "This version doesn’t count, but your teacher can see it.",

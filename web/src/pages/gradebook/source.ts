@@ -6,6 +6,7 @@ import type { Column, Source } from "../results/model";
 import { Words as Assign } from "../../base/words/assign";
 import * as Say from "../../base/words/gradebook";
 import { Words } from "../../base/words/gradebook";
+import { labelsOf } from "./labels";
 import { HomeworkActions } from "./homework-actions";
 import { HomeworkColumn, type HomeworkSummary } from "./homework-column";
 import type { HomeworkRecord } from "./homework-record";
@@ -36,7 +37,7 @@ export class ClassSource implements Source {
     const { overview, viewed, refusal } = this.term;
     const meetings = viewed ? [viewed] : this.term.meetings;
     const homework = viewed ? [] : this.term.homework.map((record) => this.#summarize(record));
-    this.labels = new Map(overview.students.map(({ student, name }) => [student, name]));
+    this.labels = labelsOf(overview.students);
     this.names = [...this.labels.keys()];
     this.title = viewed ? Say.about(overview.name, meetingTitle(viewed.meeting)) : overview.name;
     this.columns = viewed ? answerColumns(viewed) : [

@@ -56,7 +56,7 @@ export function studentControls(term: Term, requests: JoinRequests, row: Student
   return h("div", { class: "ql-assign-settings" },
     fieldForm(Words.name, h("input", { value: name, dir: "auto", autocomplete: "off" }), Words.rename, rename),
     term.overview.students.length > 1 && mergeButton(requests, row),
-    merged.length > 0 && part(Words.mergedRows, "", ...merged.map((other) => mergedRow(term, other))),
+    merged.length > 0 && part(Words.mergedRows, "", ...merged.map((other) => mergedRow(term, other)), help(Words.undoMergeAbout)),
     reconnection(term, row),
     confirmed(Words.deleteStudent, Say.deleteStudentQuestion(name), remove),
     undoJoinsButton(term, row));

@@ -87,7 +87,7 @@ export class HomePage {
     const member = studentMembership(status, known.key, known.code);
     remember(member);
     document.title = status.className;
-    this.#header(h("header", {}, h("h1", { dir: "auto" }, status.className), h("span", { dir: "auto" }, status.name.split(" ")[0])));
+    this.#header(h("header", {}, h("h1", { dir: "auto" }, status.className), h("span", { dir: "auto" }, status.name.includes(",") ? status.name : status.name.split(" ")[0])));
     if (status.state === "waiting") return this.#showOnly(views.waiting(member, status));
     if (status.state === "refused") return this.#showOnly(views.shutOut(member, Words.refused, Words.refusedNote));
     if (await this.#followMeeting(status)) return;

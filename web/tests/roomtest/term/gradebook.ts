@@ -3,6 +3,7 @@
 import type { ClassKey, Overview } from "../../../src/clients/class-client/model";
 import { HomeworkColumn } from "../../../src/pages/gradebook/homework-column";
 import type { HomeworkRecord } from "../../../src/pages/gradebook/homework-record";
+import { labelsOf } from "../../../src/pages/gradebook/labels";
 import type { Standing } from "../../../src/pages/gradebook/release";
 import { Term } from "../../../src/pages/gradebook/term";
 import { sha256 } from "../../../src/pages/grading/sha256";
@@ -56,15 +57,17 @@ export class Gradebook {
   check(): void {
     const { students } = this.ledger, ids = students.map(({ id }) => id);
     expect("the roster", this.#term.overview.students.map(({ student }) => student).sort(), ids.toSorted());
+    const labels = labelsOf(this.#term.overview.students);
     for (const homework of this.ledger.homework) {
       const { column } = new HomeworkColumn(this.record(homework)).summary(homework.closed);
-      // Namesakes have the same name in the file, so the rows are labelled by number.
-      const labels = new Map(ids.map((id, i) => [id, `Student ${i}`]));
       const [headings = [], ...lines] = parseCSV(csvOf(tableOf({ names: ids, labels, columns: [column], studentControls: () => undefined, close: () => undefined })));
       for (const [i, student] of students.entries()) {
         const what = `${homework.work} of student ${i}`, onTime = homework.last(student, false), late = homework.last(student, true);
         const cell = column.cell(student.id), listed = this.standing(homework, student).student;
-        const inFile = (name: string): string | undefined => lines[i]?.[headings.findIndex((heading) => heading.startsWith(`${name} (`) || heading.startsWith(`"${name} (`))];
+        // Two devices can have the same digits, and their rows then keep the order of ids.
+        const label = labels.get(student.id), namesakes = ids.filter((id) => labels.get(id) === label);
+        const line = lines.filter(([name]) => name === label || name === `"${label}"`)[namesakes.indexOf(student.id)];
+        const inFile = (name: string): string | undefined => line?.[headings.findIndex((heading) => heading.startsWith(`${name} (`) || heading.startsWith(`"${name} (`))];
         expect(`the submissions to ${what}`, [listed.onTime?.sha256, listed.late?.sha256], [onTime, late].map((s) => s && sha256(s.text)));
         expect(`the cell of ${what}`, typeof cell === "string" ? cell : cell.score?.points, onTime?.points);
         expect(`the CSV of ${what}`, [inFile("points"), inFile("late points")], [onTime, late].map((s) => String(s?.points ?? "")));
