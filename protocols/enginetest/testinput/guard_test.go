@@ -32,6 +32,7 @@ var exempt = map[string]string{
 	"web/tests/drafttest":                         "node reads only a bundle that esbuild built in process",
 	"web/tests/gradingtest":                       "node reads only a bundle that esbuild built in process",
 	"web/tests/handintest":                        "node reads only a bundle that esbuild built in process",
+	"web/tests/labtest":                           "node reads only a bundle that esbuild built in process",
 	"web/tests/modeltest":                         "node reads only a bundle that esbuild built in process",
 	"web/tests/readingtest":                       "node reads only a bundle that esbuild built in process",
 	"web/tests/practicetest":                      "node reads only a bundle that esbuild built in process",

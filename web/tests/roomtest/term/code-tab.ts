@@ -53,7 +53,9 @@ export function codeTab(computer: Computer, homework: Homework | undefined, brow
       undo = undefined;
       changed();
     },
-    restore: () => void (code.draft.earlier.length > 0 && replace(random.pick(code.draft.earlier).text)),
+    restore() {
+      if (code.draft.earlier.length > 0) replace(random.pick(code.draft.earlier).text);
+    },
   };
   const free = {
     example: () => openSeparate(random.pick(setup.programs).code, exampleOrigin(String(random.below(2)))),

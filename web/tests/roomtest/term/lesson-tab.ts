@@ -68,8 +68,12 @@ export function lessonTab(computer: Computer, homework: Homework, browser: Brows
         computer.saved(lessonWork, text);
         count();
       },
-      clear: () => void (random.below(3) === 0 && replacing(() => answers.clear(), new Set())),
-      restore: () => void (answers.main.earlier.length > 0 && load(random.pick(answers.main.earlier).text)),
+      clear() {
+        if (random.below(3) === 0) replacing(() => answers.clear(), new Set());
+      },
+      restore() {
+        if (answers.main.earlier.length > 0) load(random.pick(answers.main.earlier).text);
+      },
     },
     bar: { homework, session: computer.session(homework, { ...work, load }, browser), points: () => computer.earned.size },
     look: () => ({ draft: lessonWork, text: work.text() }),

@@ -16,7 +16,7 @@ export function cardOf(homework: OwnHomework): unknown {
   const { grade, superseded, submissions, comment, otherComments } = feedbackOf(homework);
   return {
     grade: grade && [grade.sha256, grade.points, grade.of, grade.withheld ?? false, (grade.parts ?? []).map(({ title, points, text }) => [title, points, text])],
-    superseded, comment, submissions: submissions.map((s) => [s.sha256, s.late]), others: otherComments.map((c) => [c.sha256, c.text]).sort(),
+    superseded, comment, submissions: submissions.map((s) => [s.sha256, s.late]), others: otherComments.map((c) => `${c.sha256} ${c.text}`).sort(),
   };
 }
 
