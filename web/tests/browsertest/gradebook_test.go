@@ -179,7 +179,7 @@ func TestATeacherOnAPhoneChoosesBetweenNamesakesAndUndoesIt(t *testing.T) {
 	newPhone := c.join("LIMA, Ána")
 
 	p := open(t, "/classes/"+c.ID+"#teacher="+c.Key, phone)
-	p.studentSees("Ana Lima (device " + status(second).Digits + ")")
+	p.studentSees("Ana Lima (" + status(second).Digits + ")")
 	p.studentPresses("Same student as…")
 	const handedIn = `[...document.querySelectorAll('dialog label')].slice(0, 2).find(l => l.textContent.includes('Handed in'))`
 	p.until("the namesakes come first, and one has handed in", handedIn)

@@ -63,7 +63,7 @@ class VersionsDialog {
   #row(entry: Entry, checked: boolean): HTMLElement {
     const text = this.#readable(entry.text), [sample = text.trim().split("\n")[0]] = this.#missing(text);
     return h("label", {}, h("input", { type: "radio", name: this.#group, checked, change: () => this.#choose(entry) }),
-      h("span", {}, h("b", {}, Say.saved(entry.at)), ` · ${Say.lines(text.trimEnd().split("\n").length)}`, h("small", {}, sample?.trim())));
+      h("span", {}, h("b", {}, Say.saved(entry.at)), text === entry.text && ` · ${Say.lines(text.trimEnd().split("\n").length)}`, h("small", {}, sample?.trim())));
   }
 
   #choose(entry: Entry | undefined): void {

@@ -29,7 +29,7 @@ export function handedIn(work: readonly { readonly title: string; readonly at: n
 }
 
 /** A row's label, if another student has the same name. */
-export const namesake = (name: string, digits: string): string => `${name} (device ${digits})`;
+export const namesake = (name: string, digits: string): string => `${name} (${digits})`;
 
 export const merged = (name: string, into: string): string => `Merged ${name} into ${into}`;
 export const mergedAbout = (ms: number, digits: readonly string[], lost: boolean): string =>

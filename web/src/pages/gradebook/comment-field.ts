@@ -47,7 +47,7 @@ export class CommentField {
   update(student: Student): void {
     this.student = student;
     const comments = this.record.comments(student.student);
-    setText(this.#label, Say.commentFor(student.name));
+    setText(this.#label, Say.commentFor(this.record.label(student)));
     setText(this.#moved, countedSubject(student).sha256 === this.#counted ? "" : Words.handedInMeanwhile);
     this.#listSubjects(subjectsOf(student, comments, this.#subject));
     if (document.activeElement !== this.#text) this.#text.value = textOn(comments, this.#subject.sha256);

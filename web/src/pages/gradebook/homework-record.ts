@@ -28,6 +28,8 @@ export class HomeworkRecord {
   roster: Roster | undefined;
   /** The server's time at the last refresh. */
   now = 0;
+  /** The names of the gradebook's rows, by student ID. */
+  labels: ReadonlyMap<string, string> = new Map();
   /** Grows with every change. */
   version = 0;
   #reviews: Record<string, Review> = {};
@@ -115,6 +117,10 @@ export class HomeworkRecord {
   /** With the texts that are not saved yet. */
   comments(student: string): readonly Comment[] {
     return this.drafts.of(student).reduce((all, { subject, text }) => withText(all, subject, text), this.#reviews[student]?.comments ?? []);
+  }
+
+  label({ student, name }: Student): string {
+    return this.labels.get(student) ?? name;
   }
 
   standings(): Standing[] {

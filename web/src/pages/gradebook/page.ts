@@ -129,6 +129,7 @@ class Gradebook {
     }
     this.#source.update();
     this.root.toggleAttribute("data-term", !viewed);
+    this.root.toggleAttribute("data-namesakes", overview.students.some(({ student, name }) => this.#source.labels.get(student) !== name));
     this.#groups.update(meetings.length, homework.length);
     this.#results.update();
     this.#title.update();

@@ -24,7 +24,7 @@ export function showRegrades(record: HomeworkRecord, namesHidden: boolean, relea
       setText(submit, Say.releaseNew(chosen.size));
       submit.toggleAttribute("disabled", chosen.size === 0);
     };
-    const label = Say.regraded(student.name, Assign.score(released.points, released.of), Assign.score(grade.points, grade.of));
+    const label = Say.regraded(record.label(student), Assign.score(released.points, released.of), Assign.score(grade.points, grade.of));
     return h("li", {}, h("label", {}, h("input", { type: "checkbox", checked: true, change: toggle }), label),
       changeList(released, grade), previewCard(record, regrade, false));
   };

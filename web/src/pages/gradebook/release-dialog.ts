@@ -34,7 +34,7 @@ export function showRelease(record: HomeworkRecord, namesHidden: boolean, releas
   }
   const sent = record.standings().filter(needsRelease).sort((a, b) => a.student.name.localeCompare(b.student.name));
   const row = (standing: Standing, i: number): HTMLElement =>
-    h("li", {}, h("b", { dir: "auto" }, standing.student.name), previewCard(record, standing, i === 0 || standing.comments.some(isUnreleased)));
+    h("li", {}, h("b", { dir: "auto" }, record.label(standing.student)), previewCard(record, standing, i === 0 || standing.comments.some(isUnreleased)));
   const body = [h("p", {}, now <= due ? Words.earlyRelease : Words.releaseAbout), h("ul", { class: "ql-releases" }, ...sent.map(row))];
   dialog.show(title, body, [dialog.cancel, h("button", { class: "ql-b main" }, releaseLabel(sent))], () => {
     dialog.close();

@@ -6,6 +6,7 @@ import { forgetGrades } from "../grading/cache";
 import { Turns } from "../grading/turns";
 import type { Refusal } from "../../clients/room-client/model";
 import { HomeworkRecord } from "./homework-record";
+import { labelsOf } from "./labels";
 import { MeetingRecord } from "./meeting-record";
 
 const loadsAtOnce = 3;
@@ -95,11 +96,12 @@ export class Term {
   }
 
   #listHomework(): void {
-    const earlier = new Map(this.homework.map((record) => [record.homework.id, record]));
+    const earlier = new Map(this.homework.map((record) => [record.homework.id, record])), labels = labelsOf(this.overview.students);
     this.homework = this.overview.homework.map((homework) => {
       const record = earlier.get(homework.id) ?? new HomeworkRecord(this.teacher, homework, this.changed);
       record.homework = homework;
       record.now = this.overview.now;
+      record.labels = labels;
       earlier.delete(homework.id);
       return record;
     });
