@@ -69,6 +69,9 @@ func (p *postgres) connect(ctx context.Context, final func(error) bool) (*link, 
 		if final(err) {
 			return nil, err
 		}
+		if deadline, ok := ctx.Deadline(); ok && !time.Now().Before(deadline) {
+			<-ctx.Done() // a dial times out a moment before ctx does, and that is no new problem
+		}
 		p.problem.Store(&err)
 		if ctx.Err() == nil && err.Error() != said {
 			said = err.Error()
@@ -78,7 +81,7 @@ func (p *postgres) connect(ctx context.Context, final func(error) bool) (*link, 
 			return nil, fmt.Errorf("%w: %w", ErrAway, err)
 		}
 	}
-	return nil, context.Cause(ctx)
+	return nil, fmt.Errorf("%w: %w", ErrAway, context.Cause(ctx))
 }
 
 // transact tries again through a restart or a failover, until ctx ends.
