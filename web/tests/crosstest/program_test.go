@@ -51,6 +51,10 @@ func TestEveryBrowserEditsHandsInAndGradesALab(t *testing.T) {
 		p.run(editor + `.querySelector('.cm-content').focus()`)
 		p.press(")")
 		p.until("a typed error is shown on its line", editor+`.querySelector('.wrong + .problem')`)
+		p.click(`[...document.querySelectorAll('button')].find(b => b.textContent === 'Earlier versions')`)
+		p.until("the graded version is listed", `document.querySelector('.ql-versions pre')?.textContent.includes('class Server')`)
+		p.click(`document.querySelector('.ql-versions .main')`)
+		p.until("it is restored", `!`+editor+`.querySelector('.wrong + .problem') && document.querySelector('.ql-hand-in [role=status]').textContent.startsWith('Handed in')`)
 
 		p.visit(links[1])
 		p.until("the teacher gets the student's score, "+score, `document.querySelector('tbody td')?.textContent.includes(`+strconv.Quote(score)+`)`)
