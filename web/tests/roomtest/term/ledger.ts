@@ -33,8 +33,8 @@ export class Homework {
   closed = false;
   /** Oldest first. */
   readonly submissions: Submission[] = [];
-  /** The submissions whose grades have been released. */
-  readonly released = new Set<Submission>();
+  /** The submissions whose grades have been released, in that order. */
+  readonly released: Submission[] = [];
 
   constructor(readonly id: string, readonly work: string) {}
 
@@ -49,6 +49,10 @@ export class Homework {
 
   last(student: Row, late: boolean): Submission | undefined {
     return this.of(student).findLast((s) => s.late === late);
+  }
+
+  lastReleased(student: Row): Submission | undefined {
+    return this.released.findLast(({ row }) => row.student === student);
   }
 
   /** The one that counts comes first. */
@@ -79,7 +83,8 @@ export class Ledger {
     for (const student of this.students) {
       const comments = this.commentsOf(student, homework), [counted] = homework.current(student);
       for (const comment of comments) comment.released ||= comment === comments.findLast(({ about }) => about === comment.about);
-      if (counted) homework.released.add(counted);
+      // If another of the student's rows has the grade for the same text, there is nothing to release.
+      if (counted && counted.text !== homework.lastReleased(student)?.text) homework.released.push(counted);
     }
   }
 }

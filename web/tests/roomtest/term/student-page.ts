@@ -28,10 +28,12 @@ export async function checkStudentPage(course: string, ledger: Ledger, row: Row)
   const { student } = row, home = await classes.home({ id: course, key: row.key });
   for (const homework of ledger.homework) {
     const own = required("the student's homework", home.homework.find(({ id }) => id === homework.id)), { grade, submissions, comment } = feedbackOf(own);
-    const current = homework.current(student), released = homework.of(student).filter((s) => homework.released.has(s));
+    const current = homework.current(student), released = homework.lastReleased(student);
     expect("the submissions on the student's page", submissions.map((s) => [s.sha256, s.late]), current.map((s) => [sha256(s.text), s.late]));
-    expect("whether the student has a score", grade !== undefined, released.length > 0);
-    if (grade) expect("the student's score", grade.points, released.find(({ text }) => sha256(text) === grade.sha256)?.points);
+    expect("whether the student has a score", grade !== undefined, released !== undefined);
+    // Two rows can have got their grades in the same release.
+    const graded = homework.released.find(({ row, text }) => row.student === student && sha256(text) === grade?.sha256);
+    expect("the student's score", grade?.points, graded?.points);
 
     const comments = ledger.commentsOf(student, homework).filter((c) => c.released), shown = own.comments ?? [];
     expect("what the student's comments are about", shown.map((c) => c.sha256).sort(), [...new Set(comments.map((c) => hashOf(c.about)))].sort());
