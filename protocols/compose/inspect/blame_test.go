@@ -5,7 +5,7 @@ import (
 	"testing"
 )
 
-// Without any fault, requests wait for a thread or get an error on their way, and then lose their seat to another.
+// Without any fault, requests wait for a thread or get an error, and then lose their seat to another.
 func TestARequestThatLostItsKeyToAnotherIsBlamedOnTheStore(t *testing.T) {
 	const rest = `visitors people
   on buy

@@ -7,7 +7,7 @@ import { currentPrefix, distinct, earlierPrefix, keep, readCurrent, readEarlier,
 
 export const pauseMs = 10_000;
 /** How many characters can be deleted, one at a time, without making a version. */
-export const typoMax = 10;
+const typoMax = 10;
 
 export class Draft {
   /** This tab's spell of typing: its latest text, and the latest one that was no deletion, unless that is kept already. */

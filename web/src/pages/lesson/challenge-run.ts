@@ -51,9 +51,9 @@ export class ChallengeRun {
   #lab: Lab | undefined;
   #settings: Settings | undefined;
   #standing: Standing | undefined;
-  /** Whether it is being judged. */
+  /** Whether a check is in progress. */
   #busy = false;
-  /** What was judged last: the same is not judged twice by itself. */
+  /** The last attempt that was checked, so that it is not checked again automatically. */
   #judged = "";
   /** The last attempt that was checked because its run had ended. */
   #judgedAtEnd = "";
@@ -162,7 +162,7 @@ export class ChallengeRun {
     if (this.#missed !== undefined && this.#missed !== text && !this.#settings) [this.box.verdict.hidden, this.#missed] = [true, undefined];
     const { reached } = challenge, over = this.#lab?.conductor?.over ?? false, did = `${text} ${reached ?? 0}`;
     this.#pauses.moved(over);
-    // A slider keeps the playhead where it is, so settings are judged only when that is asked for, or when Play reaches the deadline.
+    // A slider keeps the playhead where it is, so settings are checked only on request, or when Play reaches the deadline.
     const due = reached === undefined ? over && !this.#settings && text !== this.#judgedAtEnd : event >= reached && did !== this.#judged;
     if (!due || this.#many || this.#leaving) return;
     if (reached === undefined) this.#judgedAtEnd = text;
@@ -210,7 +210,7 @@ export class ChallengeRun {
     if (!verdict) return;
     const recorded = record(verdict);
     if (!verdict.reached) return this.#miss(verdict, conductor);
-    // What was judged without being watched is shown, too.
+    // The check may have run ahead of the playhead, so show the winning moment.
     this.#judged = `${conductor.text} ${verdict.event}`;
     if (conductor.event < verdict.event && this.#same(verdict, conductor)) await conductor.showEvent(verdict.event);
     this.#winner = { ...attempt, event: this.#same(verdict, conductor) ? verdict.event : conductor.event };
