@@ -48,6 +48,8 @@ type Past interface {
 	Sent(sample any) Moments
 	// Remembered returns the calls of [Out.Remember] with a topic, with their Text and N.
 	Remembered(topic string) Moments
+	// Heard returns the last step before a moment in which a node handled a message from a peer. N is the event that sent the message.
+	Heard(node, peer NodeID, before Moment) Moment
 }
 
 // NoPast is the past of a snapshot for which no events are known.
@@ -61,6 +63,9 @@ func (NoPast) Statuses() Moments         { return nil }
 func (NoPast) Handled(any) Moments       { return nil }
 func (NoPast) Sent(any) Moments          { return nil }
 func (NoPast) Remembered(string) Moments { return nil }
+
+// Heard returns the zero Moment.
+func (NoPast) Heard(_, _ NodeID, _ Moment) Moment { return Moment{} }
 
 // First returns the first moment that matches. A nil match accepts any.
 func (ms Moments) First(match func(Moment) bool) Moment {
@@ -108,7 +113,7 @@ func Is(names ...string) func(Moment) bool {
 }
 
 // IsFault matches the actions that harm a node or the network. An action that changes a speed, a clock or a link counts even if it
-// restores it.
+// restores it. Other actions can do as much harm, so this may choose a sentence's words, but never a verdict, a number or a cause.
 func IsFault(m Moment) bool {
 	return Is("crash", "lose", "pause", "partition", "isolate", "cut", "slow", "skew", "link", "remove", "drop", "hold", "delay", "duplicate")(m)
 }

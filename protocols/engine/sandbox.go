@@ -9,6 +9,10 @@ type Sandbox struct {
 	// choice of the Settings.
 	Scenario string
 
+	// Probe is a command for a Scenario whose load does end: "propose value=probe". After the run, a copy of it gives the command to
+	// every running node that takes it. The verdict is not good unless one of them succeeds.
+	Probe string
+
 	Settings  []Setting  // up to 6
 	Incidents []Incident // up to 10; the first should answer the Question
 

@@ -19,6 +19,7 @@ type Snapshot struct {
 	Loaded   bool     // a load without an end is sending commands
 	History  History
 	Past     Past
+	Links    Links
 
 	// These are the results of the protocol's Audit.
 	Lost, Duplicated, Stale, FailedButApplied, Waiting []Harm
@@ -37,6 +38,19 @@ type Member struct {
 	Down, Paused, Slow bool
 	Outside            bool // its role is a client's
 	Wiped              bool // it is down and has lost its disk, so nothing is left of the state that it had
+}
+
+// Links are the simulator's present state of the nodes and links, whichever actions have led to it.
+type Links interface {
+	// Passes reports whether messages from one node get to be handled by another. They don't if either is down, paused or waits for a
+	// person, or if the link is cut, loses everything or holds everything. A slow link passes, and so does one that stops only some
+	// messages: [Past.Heard] shows what has really arrived. For one node, it reports whether that runs.
+	Passes(from, to NodeID) bool
+}
+
+// Connected reports whether messages pass between two nodes in both directions.
+func (s *Snapshot) Connected(a, b NodeID) bool {
+	return s.Links.Passes(a, b) && s.Links.Passes(b, a)
 }
 
 // A History gives access to the client operations so far.

@@ -2,6 +2,7 @@ package sim
 
 import (
 	"bytes"
+	"slices"
 	"strings"
 
 	"quorumlab/protocols/engine"
@@ -12,6 +13,8 @@ type listing struct {
 	read    EventID
 	moments engine.Moments
 	latest  map[engine.NodeID]int // of statuses: the index of each node's
+
+	heard map[[2]engine.NodeID][]EventID // by receiver and sender; most events are here, so they get no moments
 }
 
 // A listingKey identifies a listing.
@@ -153,6 +156,33 @@ func (l *listing) addMemos(m engine.Moment, notes, topic string) {
 			l.moments = append(l.moments, m)
 		}
 	}
+}
+
+func (p *past) Heard(node, peer engine.NodeID, before engine.Moment) engine.Moment {
+	if p.trace == nil {
+		return engine.Moment{}
+	}
+	key := listingKey{method: "heard"}
+	p.list(key, (*listing).addHeard)
+	l := p.trace.listings[key]
+	events := l.heard[[2]engine.NodeID{node, peer}]
+	n, _ := slices.BinarySearch(events, EventID(min(max(0, before.Event), int64(p.w.count)+1)))
+	if n == 0 {
+		return engine.Moment{}
+	}
+	e := p.trace.Event(events[n-1])
+	return engine.Moment{Event: int64(events[n-1]), At: e.At, Node: node, Peer: peer, N: int64(e.Cause)}
+}
+
+func (l *listing) addHeard(e *Event, m engine.Moment) {
+	if e.Kind != KindRecv {
+		return
+	}
+	if l.heard == nil {
+		l.heard = map[[2]engine.NodeID][]EventID{}
+	}
+	pair := [2]engine.NodeID{m.Node, e.From}
+	l.heard[pair] = append(l.heard[pair], EventID(m.Event))
 }
 
 func (p *past) value(off, n uint32) any {

@@ -41,7 +41,8 @@ func (w *World) StageSnapshot(harms []HarmCount) *engine.Snapshot {
 
 func (w *World) snapshot(harms []HarmCount, stateOf func(*node) engine.Node, now engine.Time) *engine.Snapshot {
 	s := &engine.Snapshot{Global: engine.Global{IDs: w.global.IDs, Nodes: make([]engine.Node, len(w.nodes)), Stepped: -1},
-		Running: w.evidence(), Now: now, Params: w.params, History: &opHistory{ops: w.OpsSoFar()}, Past: &past{w, w.Past(), now}}
+		Running: w.evidence(), Now: now, Params: w.params, History: &opHistory{ops: w.OpsSoFar()}, Past: &past{w, w.Past(), now},
+		Links: w}
 	for i := range w.nodes {
 		n := &w.nodes[i]
 		if n.removed {

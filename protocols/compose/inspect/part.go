@@ -65,7 +65,7 @@ func shownSeat(seat *plan.Seat) *plan.Seat {
 // snapshot returns the part's share of a system's snapshot.
 func snapshot(part *plan.Part, system *engine.Snapshot, calls *callHistory) *engine.Snapshot {
 	s := &engine.Snapshot{Global: engine.Global{Stepped: -1}, Running: &engine.Global{Stepped: -1}, Now: system.Now, Impaired: system.Impaired,
-		Past:   engine.NoPast{},
+		Past: engine.NoPast{}, Links: partLinks{part, system.Links},
 		Params: system.Params.(*plan.Settings).Params[part.Index], History: calls}
 	for _, seat := range part.Seats {
 		if shownSeat(seat) != seat {
@@ -151,4 +151,23 @@ func renameEnds(s *engine.Scene, part *plan.Part) {
 		}
 	}
 	s.Consoles, s.Thumbnail = nil, nil // only handlers give commands to a part's clients
+}
+
+// partLinks are a system's links between the machines of a part's nodes.
+type partLinks struct {
+	part   *plan.Part
+	system engine.Links
+}
+
+func (n partLinks) Passes(from, to engine.NodeID) bool {
+	return n.system.Passes(n.machineOf(from), n.machineOf(to))
+}
+
+func (n partLinks) machineOf(id engine.NodeID) engine.NodeID {
+	for _, seat := range n.part.Seats {
+		if seat.ID == id {
+			return seat.Machine.ID
+		}
+	}
+	return 0
 }
