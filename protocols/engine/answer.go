@@ -34,6 +34,9 @@ type Answer struct {
 	Detail  string // one or two more sentences
 	Why     []Reason
 
+	// Citations are the sentences that say what they claim, with [Statement.Citing].
+	Citations []Citation
+
 	// AtRisk marks a Degraded run that keeps serving only by acknowledging writes that have a single copy. The table of incidents counts
 	// it apart from runs that wait, which are safer.
 	AtRisk bool
@@ -104,23 +107,26 @@ func (c *Counter) When(holds bool, v Verdict) *Counter {
 }
 
 // Conclude sets the verdict, its label and the title.
-func (a *Answer) Conclude(v Verdict, label, format string, args ...any) {
+func (a *Answer) Conclude(v Verdict, label, format string, args ...any) Statement {
 	a.Verdict, a.Label, a.Title = v, label, prose(format, args)
+	return Statement{a, a.Title}
 }
 
 // Explain adds a sentence to the detail.
-func (a *Answer) Explain(format string, args ...any) {
+func (a *Answer) Explain(format string, args ...any) Statement {
 	if a.Detail != "" {
 		a.Detail += " "
 	}
-	a.Detail += prose(format, args)
+	text := prose(format, args)
+	a.Detail += text
+	return Statement{a, text}
 }
 
 // Because adds a reason that is pinned on the stage at an end, or else at the moment's node. It does nothing if the moment has not
 // happened. The page sorts the reasons by time.
-func (a *Answer) Because(m Moment, pin End, format string, args ...any) {
+func (a *Answer) Because(m Moment, pin End, format string, args ...any) Statement {
 	if !m.Happened() {
-		return
+		return Statement{}
 	}
 	r := Reason{Moment: m, Text: prose(format, args)}
 	if pin == "" && m.Node != 0 {
@@ -130,6 +136,7 @@ func (a *Answer) Because(m Moment, pin End, format string, args ...any) {
 		r.Pins = []End{pin}
 	}
 	a.Why = append(a.Why, r)
+	return Statement{a, r.Text}
 }
 
 // BecauseOf adds an action as a reason, in the page's words: "n1 crashes." Like any [Reason], it is left out for a needless fault.

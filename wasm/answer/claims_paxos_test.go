@@ -1,0 +1,8 @@
+package answer_test
+
+import (
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/sim"
+)
+
+func chosenInPaxos(*sim.Recording, engine.Claim) bool { panic("not written") }
