@@ -35,31 +35,17 @@ func (s *situation) explainTakeover(c contact) {
 		s.Explain("% is out of contact with %, and has reached % %.", x.ID, f.won.Node, s.Epoch, x.Epoch)
 	}
 	rejoined := c.back.Event > f.cause.Event && slices.Contains(c.returned, f.old.Node) && s.caughtUp(c)
-	switch n := s.failovers(); {
+	switch {
 	case s.Verdict != engine.Good:
 	case restored:
 		s.Label = "Majority restored"
 		s.explainGap(from, to)
-	case n > 1: // so that the last fault is named, although the first is enough for a failover
-		s.Label = engine.Sprint("% failovers", n)
-		s.Explain("The failover before it had elected % in % %.", f.old.Node, s.Epoch, f.old.N)
 	case rejoined:
 		s.Detail = s.Title + ". " + s.Detail
 		s.Conclude(engine.Good, "Leader rejoined", "% is back as a follower of %, and has caught up", f.old.Node, f.won.Node)
 	case stale && s.Label == "Failed over":
 		s.Label = "Two leaders"
 	}
-}
-
-// failovers counts the elections after the first.
-func (s *situation) failovers() int {
-	n := -1
-	for _, m := range s.Past.Statuses() {
-		if m.Name == "leader" {
-			n++
-		}
-	}
-	return n
 }
 
 // disrupted reports whether a server that timed out has deposed a leader with a majority. Only stopped nodes and cuts are known to the

@@ -12,6 +12,7 @@ func sandbox() *engine.Sandbox {
 		Scenario: "cluster raft-small server=5 election=300ms..600ms heartbeat=100ms latency=20ms seed=1\n" +
 			"command n1 campaign\n" +
 			"load n1 propose value=v% every=300ms count=3\n",
+		Probe: "propose value=probe",
 		Settings: []engine.Setting{
 			{Param: "server", Name: "servers", Choices: []string{"2", "3", "4", "5", "7"}},
 			{Param: "election", Name: "election timeout", Choices: []string{"150ms..300ms", "300ms..600ms", "300ms"}},
