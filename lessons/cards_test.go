@@ -55,7 +55,7 @@ func TestEndCardsAgreeWithTheLessons(t *testing.T) {
 		{"commit-is-a-promise/figure-8", "deliver", []string{"good: ", "A majority has no-op at index 4"}},
 		{"commit-or-saga/locks", "main", []string{"Total balance: unchanged\n"}},
 		{"interview/as-one", "main", []string{"Total balance: unchanged\n"}},
-		{"find-a-bad-run/forty-gone", "main", []string{"Total balance: $60 $40 missing", "A message is delayed"}},
+		{"find-a-bad-run/forty-gone", "main", []string{"Total balance: $60 $40 missing", "is delayed"}},
 		{"metrics/woken", "main", []string{"Time to alert: 6 min"}},
 		{"retries/writers", "main", []string{"Retries: 1706 "}}, // the server receives 1,806 puts for 100 updates
 	} {

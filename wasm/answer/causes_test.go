@@ -2,6 +2,7 @@ package answer_test
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -47,14 +48,64 @@ func TestTheCardShowsBeforeItsCausesAndOnlyGainsSteps(t *testing.T) {
 	}
 }
 
-func TestWithManyFaultsTheCardNamesThoseThatLast(t *testing.T) {
-	text := all.Protocol("raft").Sandbox.Scenario + "\n"
-	for i := range 6 {
-		text += fmt.Sprintf("at %dms crash n5\nat %dms restart n5\n", 2000+200*i, 2100+200*i)
+func TestWithManyFaultsTheCardNamesThoseThatItNeeds(t *testing.T) {
+	for _, rounds := range []int{6, 50} {
+		text := all.Protocol("raft").Sandbox.Scenario + "\n"
+		for i := range rounds {
+			text += fmt.Sprintf("at %dms crash n5\nat %dms restart n5\n", 2000+2400*i, 2100+2400*i)
+		}
+		card, _ := headless(t, text+"run 2s\ncrash n1\nrun 100ms\ncrash n4\nrun 100ms\nrestart n4\nrun 3s\n")
+		if got := printed(card); !strings.Contains(got, "n1 crashes") || strings.Contains(got, "n5 crashes") || strings.Contains(got, "n4 crashes") {
+			t.Error(got)
+		}
 	}
-	card, _ := headless(t, text+"at 4s crash n1\nat 4100ms crash n4\nat 4200ms restart n4\nrun 3s\n")
-	if got := printed(card); !strings.Contains(got, "n1 crashes") || strings.Contains(got, "n5 crashes") || strings.Contains(got, "n4 crashes") {
+}
+
+func TestOutOfBudgetTheCardNamesNoFaultAndSaysSo(t *testing.T) {
+	text := all.Protocol("raft").Sandbox.Scenario + "\nat 2s crash n3\n"
+	for i := range 40 {
+		text += fmt.Sprintf("at %dms skew n2 offset=1ms\n", 2100+i)
+	}
+	card, _ := headless(t, text+"at 4m crash n4\ncrash n5\nrun 3s\n")
+	if got := printed(card); card.Verdict != "degraded" || !strings.Contains(got, "could not single out a cause") || regexp.MustCompile(`crashes|clock`).MatchString(got) {
 		t.Error(got)
+	}
+}
+
+// The floor needs no help from an engine.
+func TestAnEngineThatIsAlwaysGreenGetsTheFloor(t *testing.T) {
+	const raft, paxos = "cluster raft server=3 client=2\ncommand n1 campaign\nload c1 put key=x value=% every=300ms\nrun 2s\n", "cluster multi-paxos\ncommand n1 campaign\nrun 1s\n"
+	for lines, want := range map[string]string{
+		raft + "crash n3":                            "good: Fine.",
+		raft + "hold to=c1":                          "degraded: c1 has had no response for .* Messages to c1 are held back",
+		raft + "hold to=c1\nrun 2s\nrelease":         "good: Fine.",
+		raft + "manual n2 on\nrun 1ms\nmanual n3 on": "degraded: c1 .* n2 is driven by hand.* n3 is driven by hand",
+		raft + "pause c1":                            "good: Fine.",
+		raft + "isolate c2":                          "good: Fine.",
+		raft + "isolate c1\nrun 1s\nmanual c1 on":    "good: Fine.",
+		paxos + "crash n3":                           "good: Fine.",
+		paxos + "hold to=n1":                         "degraded: No node can serve a new request.* Messages to n1 are held back",
+	} {
+		script, err := scenario.Parse(lines+"\nrun 3s\n", func(name string) *engine.Protocol {
+			own := *all.Protocol(name)
+			own.Answer = func(a *engine.Answer) { a.Conclude(engine.Good, "Fine", "Fine") }
+			return &own
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		result, err := scenario.Run(script)
+		if err != nil {
+			t.Fatal(err)
+		}
+		card := answer.Of(script, result.Main())
+		got := card.Verdict + ": " + card.Title
+		for _, s := range card.Why {
+			got += " " + s.Text
+		}
+		if !regexp.MustCompile("^" + want).MatchString(got) {
+			t.Errorf("%s\ngot %s", lines, got)
+		}
 	}
 }
 
@@ -78,7 +129,7 @@ func TestBecauseOfNamesAFaultUnlessItIsNeedless(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if why := answer.Of(script, result.Main()).Why; len(why) != 2 || why[0].Text != "n1 crashes." || !strings.Contains(why[1].Text, "loss=1%") {
+	if why := answer.Of(script, result.Main()).Why; len(why) != 1 || why[0].Text != "n1 crashes." {
 		t.Errorf("got %+v", why)
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/sim"
 	"quorumlab/wasm/internal/explain/phrase"
 )
 
@@ -15,22 +16,60 @@ func Describe(changes []*Change) string {
 		switch {
 		case c.Mark != nil:
 			clauses = append(clauses, c.incidentClause())
-		case c.interrupted && verbOf(c.Lines[0]) == "pause": // it did not last as long as its line says
+		case c.Command != nil:
+			clauses = append(clauses, commandClause(c.Command))
+		case c.byHand && len(c.Lines) > 1:
+			clauses = append(clauses, "Messages and timers are handled one by one, in a chosen order")
+		case c.repairedAt > 0 && verbOf(c.Lines[0]) == "pause": // it did not last as long as its line says
 			lines = append(lines, "pause "+subjectOf(c.Lines[0]))
 		default:
 			lines = append(lines, c.Lines...)
 		}
 	}
 	clauses = append(clauses, Clauses(lines)...)
+	for _, line := range lines {
+		if len(phrase.Actions([]string{line})) == 0 {
+			clauses = append(clauses, steeringClause(line))
+		}
+	}
 	for i := range clauses {
 		clauses[i] = phrase.Capital(clauses[i])
 	}
 	return strings.Join(clauses, ". ")
 }
 
+// commandClause describes a command or a load.
+func commandClause(a sim.Action) string {
+	to, command := commandOf(a)
+	if _, load := a.(sim.Load); load {
+		return to.String() + " begins to repeat " + phrase.Brief(command)
+	}
+	return phrase.Command(to, command)
+}
+
+// steeringClause describes an action that begins no chapter.
+func steeringClause(line string) string {
+	switch node := subjectOf(line); verbOf(line) {
+	case "manual":
+		if strings.HasSuffix(line, " off") {
+			return node + " runs by itself again"
+		}
+		return node + " is driven by hand, so its messages and timers wait"
+	case "deliver":
+		return phrase.Message(node) + " is delivered by hand"
+	case "fire":
+		return "One of " + node + "'s timers is fired by hand"
+	case "choose":
+		return node + "'s next random choices are set by hand"
+	case "reseed":
+		return "The run continues with a new seed"
+	}
+	return "The run has the action “" + line + "”"
+}
+
 // incidentClause returns an incident's title. It adds how long a pause lasts, since no other step tells its end.
 func (c *Change) incidentClause() string {
-	if c.interrupted || !strings.HasSuffix(c.Mark.Title, " pauses") {
+	if c.repairedAt > 0 || !strings.HasSuffix(c.Mark.Title, " pauses") {
 		return c.Mark.Title
 	}
 	return c.Mark.Title + durationOf(c.Lines[0])
@@ -70,10 +109,34 @@ func clauseOf(a phrase.Action, lines []string) string {
 		return a.Title + durationOf(first)
 	case a.Verb == "slow" && valueOf(first, "speed") != "100%":
 		return subjectOf(first) + " runs at " + valueOf(first, "speed") + " of its speed"
-	case a.Verb == "link" && valueOf(first, "loss") != "":
-		return "The link from " + subjectOf(first) + " to " + strings.Fields(first)[2] + " drops " + valueOf(first, "loss") + " of its messages"
+	case a.Verb == "skew" && valueOf(first, "rate") != "" && valueOf(first, "rate") != "100%":
+		return subjectOf(first) + "'s clock runs at " + valueOf(first, "rate") + " of the normal rate"
+	case a.Verb == "link":
+		return link(first)
 	}
 	return a.Title
+}
+
+// link describes a link line.
+func link(line string) string {
+	words := strings.Fields(line)
+	name := "The link from " + words[1] + " to " + words[2]
+	if valueOf(line, "both") == "true" {
+		name = "The link between " + words[1] + " and " + words[2]
+	}
+	messages := strings.TrimSpace(valueOf(line, "kind") + " messages")
+	switch loss, latency := valueOf(line, "loss"), valueOf(line, "latency"); {
+	case line == normalLink(line):
+		return name + " is back to normal"
+	case loss != "":
+		return name + " drops " + loss + " of its " + messages
+	case latency != "":
+		if d, err := engine.ParseDuration(latency); err == nil {
+			latency = d.Readable()
+		}
+		return name + " now takes " + latency + " to deliver " + messages
+	}
+	return name + " changes"
 }
 
 // partition lists the groups of a partition line.

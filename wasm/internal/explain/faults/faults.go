@@ -10,6 +10,9 @@
 //
 // At 4 s, [Run.Lasts] holds for change 0 alone. All actions of an incident, which is one of a sandbox's buttons, are one change too.
 // Package story reruns a run without whole changes, so it never blames half of a partition.
+//
+// Any action that is not a repair counts as a fault, whatever its verb, unless it belongs to the run's setup or workload. Only a rerun
+// can show that it is harmless.
 package faults
 
 import (
@@ -29,6 +32,10 @@ type Change struct {
 	Lines   []string // of those actions
 	Repair  bool
 
+	// Command is the command or the load that the change consists of, or nil. Request says that it is one that clients send.
+	Command sim.Action
+	Request bool
+
 	// Mark is the incident's chapter line, or nil if the actions are not an incident.
 	Mark *scenario.Mark
 
@@ -36,11 +43,13 @@ type Change struct {
 	Ends []int
 	// open are those of a fault's lines that no later change has ended.
 	open []string
-	// interrupted says that a later change has ended one of them.
-	interrupted bool
+	// repairedAt is when a later change last ended one of them, or 0.
+	repairedAt engine.Time
+	// byHand says that it has the steps of a run in which a person or a search orders every event.
+	byHand bool
 }
 
-// A Run is a run's actions, as faults and repairs. Actions that are neither, such as loads and commands, are left out.
+// A Run is a run's actions, as faults and repairs. The setup and the workload are left out.
 type Run struct {
 	Changes []Change // in the order of their first actions
 
@@ -49,9 +58,10 @@ type Run struct {
 
 // Of groups the actions of a run of a protocol.
 func Of(p *engine.Protocol, actions []sim.Placed, marks []scenario.Mark) *Run {
-	r := &Run{}
+	r, loaded := &Run{}, false
 	for i, a := range actions {
 		line := sim.Line(a.Action)
+		to, command := commandOf(a.Action)
 		mark := incidentOf(marks, i)
 		switch {
 		case mark != nil && mark.First == i:
@@ -60,11 +70,18 @@ func Of(p *engine.Protocol, actions []sim.Placed, marks []scenario.Mark) *Run {
 			r.Changes[len(r.Changes)-1].add(i, line)
 		case mark != nil:
 			r.Changes[len(r.Changes)-1].add(i, line)
-		case a.At.At == 0 && isSetup(p, line):
+		case sim.AtStart(a.Action), a.At.At == 0 && (command != nil || isSetup(p, line)):
 			r.setup = append(r.setup, line)
+		case command != nil:
+			_, controls := command.(engine.Control)
+			if loaded || controls || !isClient(p, to) { // without an earlier load, the clients' requests are the workload
+				r.Changes = append(r.Changes, Change{At: a.At.At, Command: a.Action, Request: !controls && isClient(p, to)})
+				r.Changes[len(r.Changes)-1].add(i, line)
+			}
 		default:
 			r.addPlain(i, a.At.At, line)
 		}
+		loaded = loaded || verbOf(line) == "load"
 	}
 	r.pair()
 	return r
@@ -85,6 +102,21 @@ func (c *Change) add(action int, line string) {
 	c.Lines = append(c.Lines, line)
 }
 
+// commandOf returns what a command or a load gives to a node, and the first such node. It returns nil for other actions.
+func commandOf(a sim.Action) (to engine.NodeID, command any) {
+	switch a := a.(type) {
+	case sim.Command:
+		return a.To, a.Event
+	case sim.Load:
+		return a.To[0], a.Event
+	}
+	return 0, nil
+}
+
+func isClient(p *engine.Protocol, id engine.NodeID) bool {
+	return slices.ContainsFunc(p.Roles, func(r engine.Role) bool { return r.Letter == id.Letter() && r.Outside })
+}
+
 // incidentOf returns the incident that an action belongs to, or nil.
 func incidentOf(marks []scenario.Mark, action int) *scenario.Mark {
 	for i := range marks {
@@ -101,22 +133,25 @@ func isSetup(p *engine.Protocol, line string) bool {
 	return verb == "link" || strings.Contains(sandbox.Of(p).Scenario, "\n"+verb+" ")
 }
 
-// addPlain adds an action that is no part of an incident, if it is a fault or a repair.
+// addPlain adds an action that is neither a command nor a part of an incident.
 func (r *Run) addPlain(action int, at engine.Time, line string) {
 	verb := verbOf(line)
-	repair := r.restores(line)
-	if !repair && !engine.IsFault(engine.Moment{Name: verb}) && verb != "fail" {
+	takesOver := at == 0 && (verb == "manual" || line == "hold")
+	byHand := slices.IndexFunc(r.Changes, func(c Change) bool { return c.byHand })
+	if byHand >= 0 && (takesOver || verb == "deliver" || verb == "fire" || verb == "choose") {
+		r.Changes[byHand].add(action, line)
 		return
 	}
+	repair := r.restores(line)
 	for i := len(r.Changes) - 1; i >= 0 && r.Changes[i].At == at; i-- {
 		c := &r.Changes[i]
 		sameDirection := c.Repair == repair || verb == "release" && !c.Repair // a hold that ends at once only selects messages
-		if c.Mark == nil && sameDirection && familyOf(verb) != "" && familyOf(verb) == familyOf(verbOf(c.Lines[0])) {
+		if c.Mark == nil && !c.byHand && sameDirection && familyOf(verb) != "" && familyOf(verb) == familyOf(verbOf(c.Lines[0])) {
 			c.add(action, line)
 			return
 		}
 	}
-	r.Changes = append(r.Changes, Change{At: at, Actions: []int{action}, Lines: []string{line}, Repair: repair})
+	r.Changes = append(r.Changes, Change{At: at, Actions: []int{action}, Lines: []string{line}, Repair: repair, byHand: takesOver})
 }
 
 // familyOf names the actions that are one change if they happen at the same time. It returns "" for an action that stands alone.
@@ -135,6 +170,8 @@ func (r *Run) restores(line string) bool {
 	switch verb := verbOf(line); verb {
 	case "slow":
 		return valueOf(line, "speed") == "100%"
+	case "manual":
+		return strings.HasSuffix(line, " off")
 	case "link":
 		return line == normalLink(line) || slices.Contains(r.setup, line)
 	case "skew":

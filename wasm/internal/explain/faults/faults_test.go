@@ -36,11 +36,14 @@ func TestActionsAreGroupedAndDescribed(t *testing.T) {
 		"cut n1 n2 both=true; cut n1 n3 both=true; run 1s; heal":      "The network splits: n1 cannot reach n2 and n3 | repair: The network heals",
 		"partition n1 | n2 n3; run 1s; heal n1 n2":                    "The network splits: n1 cannot reach n2 and n3 | repair: The link between n1 and n2 heals",
 		"pause n1 for=2s; run 1s; resume n1":                          "n1 pauses | repair: n1 resumes",
-		"pause n1 for=2s; command n2 campaign":                        "n1 pauses for 2 s",
+		"pause n1 for=2s; command n2 campaign":                        "n1 pauses for 2 s | n2 campaigns",
 		"slow n1 speed=10%; run 1s; slow n1 speed=100%":               "n1 runs at 10% of its speed | repair: n1 is back to full speed",
-		"hold from=n1; drop held from=n1; release from=n1":            "A message is dropped",
-		"hold from=n1; run 1s; release from=n1":                       "Messages are held back | repair: Held messages are released",
-		"link n1 n2 loss=50%; run 1s; link n1 n2":                     "The link from n1 to n2 drops 50% of its messages | repair: Link from n1 to n2 changes",
+		"hold from=n1; drop held from=n1; release from=n1":            "Held messages are dropped",
+		"hold from=n1; run 1s; release from=n1":                       "Messages from n1 are held back | repair: Messages from n1 are released",
+		"manual n1 on; run 1s; manual n1 off":                         "n1 is driven by hand, so its messages and timers wait | repair: n1 runs by itself again",
+		"link n1 n2 latency=2s both=true":                             "The link between n1 and n2 now takes 2 s to deliver messages",
+		"skew n1 rate=150%; set loss=1%; reseed 2":                    "n1's clock runs at 150% of the normal rate | Setting changes: loss=1% | The run continues with a new seed",
+		"link n1 n2 loss=50%; run 1s; link n1 n2":                     "The link from n1 to n2 drops 50% of its messages | repair: The link from n1 to n2 is back to normal",
 		`chapter "Two fail" incident=two; crash n1; crash n2; run 1s`: "Two fail",
 	} {
 		run, _ := play(t, lines)
@@ -63,6 +66,7 @@ func TestEveryLastingFaultHasItsRepair(t *testing.T) {
 		"isolate n1; isolate n2":        "Heal the network: heal",
 		"link n1 n2 loss=50% both=true": "Heal the network: link n1 n2 both=true",
 		"link n4 n5 latency=2s":         "Heal the network: link n4 n5 latency=30ms",
+		"manual n2 on":                  "Let go of n2: manual n2 off",
 		"hold from=n1":                  "Release the messages: release from=n1",
 		"skew n1 rate=200%":             "Correct the clocks: skew n1 rate=100%",
 		"skew n1 offset=2s":             "Correct the clocks: skew n1 offset=-2s",
@@ -90,5 +94,27 @@ func TestAFaultLastsUntilItsOwnRepair(t *testing.T) {
 	}
 	if want := []string{"crash n2", "pause n5 for=9s"}; !slices.Equal(lasting, want) {
 		t.Errorf("got %q, want %q", lasting, want)
+	}
+}
+
+func TestAFaultIsOverOnlyAfterItsWholeRepair(t *testing.T) {
+	for lines, want := range map[string]bool{
+		"hold from=n1; run 1s; release from=n1":                       true,
+		"hold from=n1; run 1s; release":                               true,
+		"hold from=n1; hold to=n2; run 1s; release to=n2":             false,
+		"cut n1 n2; run 1s; heal n2 n1":                               true,
+		"cut n1 n2; cut n1 n3; run 1s; heal n1 n2":                    false,
+		"isolate n1; run 1s; heal n1 n2":                              false,
+		"link n1 n2 loss=50% both=true; run 1s; link n1 n2 both=true": true,
+		"link n1 n2 loss=50%; run 1s; link n1 n3":                     false,
+		"manual n1 on; run 1s; manual n1 off":                         true,
+		"pause n1 for=1s; run 1s":                                     true,
+		"set loss=1%":                                                 false,
+		"add server":                                                  false,
+	} {
+		run, w := play(t, lines+"; run 1s")
+		if got := run.Over(0, w.Now()); got != want {
+			t.Errorf("%s: got %v", lines, got)
+		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/sim"
 )
 
 // pair finds the faults that each repair ends.
@@ -12,7 +13,7 @@ func (r *Run) pair() {
 	for i := range r.Changes {
 		c := &r.Changes[i]
 		if !c.Repair {
-			c.open = slices.DeleteFunc(slices.Clone(WithoutInternalHolds(c.Lines)), func(line string) bool { return endingOf(line) == "" })
+			c.open = slices.DeleteFunc(slices.Clone(WithoutInternalHolds(c.Lines)), func(line string) bool { return !lasts(line) })
 		}
 		for j := range r.Changes[:i] {
 			if r.Changes[j].endWith(c) && c.Repair {
@@ -22,18 +23,20 @@ func (r *Run) pair() {
 	}
 }
 
-// endWith closes the lines of a fault that a later change ends, and reports whether there are any. A crash ends a pause too.
-func (c *Change) endWith(later *Change) bool {
-	before := len(c.open)
+// endWith closes the lines of a fault that a later change ends, and reports whether it ends any, wholly or in part.
+func (c *Change) endWith(later *Change) (ended bool) {
 	c.open = slices.DeleteFunc(c.open, func(line string) bool {
-		ends := func(other string) bool {
-			crashes := verbOf(line) == "pause" && slices.Contains([]string{"crash", "lose"}, verbOf(other)) && subjectOf(other) == subjectOf(line)
-			return crashes || later.Repair && strings.HasPrefix(other+" ", endingOf(line)+" ")
+		if c.expired(line, later.At) {
+			return false
 		}
-		return !c.expired(line, later.At) && slices.ContainsFunc(later.Lines, ends)
+		whole := slices.ContainsFunc(later.Lines, func(other string) bool { return ends(other, line, later.Repair) })
+		inPart := later.Repair && verbOf(later.Lines[0]) == "heal" && (verbOf(line) == "isolate" || verbOf(line) == "partition")
+		ended = ended || whole || inPart
+		return whole
 	})
-	ended := len(c.open) < before
-	c.interrupted = c.interrupted || ended
+	if ended {
+		c.repairedAt = later.At
+	}
 	return ended
 }
 
@@ -46,10 +49,16 @@ func (c *Change) expired(line string, at engine.Time) bool {
 // Lasts reports whether the fault with an index is in effect at a time after it.
 func (r *Run) Lasts(fault int, at engine.Time) bool {
 	c := &r.Changes[fault]
-	if slices.ContainsFunc(c.open, func(line string) bool { return !c.expired(line, at) }) {
-		return true
-	}
-	return slices.ContainsFunc(r.Changes, func(later Change) bool { return later.At > at && slices.Contains(later.Ends, fault) })
+	return c.repairedAt > at || slices.ContainsFunc(c.open, func(line string) bool { return !c.expired(line, at) })
+}
+
+// Over reports whether the fault with an index is known to have ended by a time. Nothing is known to end a setting, a new node or an
+// operator's command.
+func (r *Run) Over(fault int, at engine.Time) bool {
+	c := &r.Changes[fault]
+	_, load := c.Command.(sim.Load)
+	canEnd := c.Request && !load || slices.ContainsFunc(c.Lines, lasts) || slices.ContainsFunc(c.Lines, isBrief)
+	return canEnd && c.At < at && !r.Lasts(fault, at)
 }
 
 // Renews reports whether the change with an index does everything again that an earlier one did.
@@ -64,19 +73,39 @@ func (c *Change) HealsNothing() bool {
 	return len(c.Ends) == 0 && !slices.ContainsFunc(c.Lines, func(line string) bool { return verbOf(line) != "heal" })
 }
 
-// endingOf returns how the line begins that ends a fault. It returns "" if the fault has no duration.
-func endingOf(line string) string {
-	switch verb := verbOf(line); verb {
-	case "crash", "lose", "remove":
-		return "restart " + subjectOf(line)
-	case "pause":
-		return "resume " + subjectOf(line)
-	case "cut", "isolate", "partition":
-		return "heal"
-	case "hold":
-		return "release"
-	case "slow", "skew", "link", "fail":
-		return verb + " " + subjectOf(line)
+// lasts reports whether a line's fault is in effect until something ends it.
+func lasts(line string) bool {
+	return slices.Contains([]string{"crash", "lose", "remove", "pause", "cut", "isolate", "partition", "hold", "slow", "skew", "link", "fail", "manual"}, verbOf(line))
+}
+
+// isBrief reports whether a line concerns one message or timer.
+func isBrief(line string) bool {
+	return slices.Contains([]string{"drop", "duplicate", "delay", "deliver", "fire"}, verbOf(line))
+}
+
+// ends reports whether a later line ends the whole fault of another. A crash ends a pause too.
+func ends(later, fault string, isRepair bool) bool {
+	verb, sameNode := verbOf(later), subjectOf(later) == subjectOf(fault)
+	if !isRepair {
+		return verbOf(fault) == "pause" && sameNode && (verb == "crash" || verb == "lose")
 	}
-	return ""
+	switch verbOf(fault) {
+	case "crash", "lose":
+		return verb == "restart" && sameNode
+	case "pause":
+		return verb == "resume" && sameNode
+	case "cut", "isolate", "partition":
+		return later == "heal" || verb == "heal" && verbOf(fault) == "cut" && hasArguments(fault, later)
+	case "hold":
+		return verb == "release" && hasArguments(fault, later)
+	case "link":
+		return verb == "link" && hasArguments(fault, strings.TrimSuffix(normalLink(later), " both=true"))
+	}
+	return verb == verbOf(fault) && sameNode
+}
+
+// hasArguments reports whether a line has all arguments of another, in any order.
+func hasArguments(line, other string) bool {
+	words := strings.Fields(line)
+	return !slices.ContainsFunc(strings.Fields(other)[1:], func(word string) bool { return !slices.Contains(words, word) })
 }

@@ -24,6 +24,7 @@ func (r *Run) Undo(w *sim.World) Undo {
 		r.ofNodes(s, "Restart", "restart", "restart %", func(m engine.Member) bool { return m.Down && !r.startsWith("crash", m.ID) }),
 		r.ofNodes(s, "Resume", "restart", "resume %", func(m engine.Member) bool { return m.Paused }),
 		r.ofNodes(s, "Speed up", "heal", "slow % speed=100%", func(m engine.Member) bool { return m.Slow && !r.startsWith("slow", m.ID) }),
+		r.ofNodes(s, "Let go of", "restart", "manual % off", func(m engine.Member) bool { return waitsForPerson(w, m) && !r.startsWith("manual", m.ID) }),
 		{Title: "Heal the network", Icon: "heal", Lines: slices.Concat(healing(w), r.normalLinks())},
 		{Title: "Release the messages", Icon: "heal", Lines: releases(w)},
 		{Title: "Correct the clocks", Icon: "skew", Lines: r.normalClocks(s)},
@@ -51,6 +52,12 @@ func (r *Run) ofNodes(s *engine.Snapshot, title, icon, line string, match func(e
 		u.Title = title + " " + phrase.Nodes(names)
 	}
 	return u
+}
+
+// waitsForPerson reports whether a node is driven by hand without a limit. One with patience belongs to a student in a room.
+func waitsForPerson(w *sim.World, m engine.Member) bool {
+	node, _ := w.Node(m.ID)
+	return node.Flags&sim.FlagManual != 0 && !w.Passes(m.ID, m.ID)
 }
 
 // startsWith reports whether the setup applies an action to a node.

@@ -33,11 +33,11 @@ heal|The network heals|
 link|Link from % to & changes|
 set|Setting changes: %|
 region|Nodes move to %|
-drop|A message is dropped|Messages are dropped
-hold|Messages are held back|
-release|Held messages are released|
-duplicate|A message is sent again|
-delay|A message is delayed|
+drop|% is dropped|Messages are dropped
+hold|% are held back|Messages are held back
+release|% are released|Held messages are released
+duplicate|% is duplicated|Messages are duplicated
+delay|% is delayed|Messages are delayed
 load|A workload begins|
 decide|% will choose “&”|% will choose “&”`
 
@@ -105,6 +105,14 @@ func describe(forms []string, args [][]string) Action {
 		title = "% is back to full speed"
 	case verb == "skew" && len(args) == 1 && args[0][1] == "rate=100%" && args[0][2] == "":
 		title = "%'s clock runs at the normal rate"
+	case verb == "drop" && subject == "held":
+		title = "Held messages are dropped"
+	case (verb == "hold" || verb == "release") && len(args) == 1:
+		subject = messages(args[0])
+	case verb == "hold" || verb == "release":
+		title = several
+	case (verb == "drop" || verb == "duplicate" || verb == "delay") && len(subjects) == 1:
+		subject = Message(subject)
 	case several != "" && len(subjects) > 2:
 		title, subject = several, say.Sprintf("%d nodes", len(subjects))
 	case several != "" && len(subjects) > 1:
@@ -117,4 +125,24 @@ func describe(forms []string, args [][]string) Action {
 		title = before + subject + after
 	}
 	return Action{Verb: verb, Title: title}
+}
+
+// Message names a message by its ID, to begin a sentence: "A message from n1".
+func Message(id string) string {
+	sender, _, _ := strings.Cut(id, ".")
+	return "A message from " + sender
+}
+
+// messages names the messages that a hold's arguments select, to begin a sentence: "Vote messages from n2".
+func messages(args []string) string {
+	name, ends := "Messages", ""
+	for _, arg := range args {
+		switch key, value, _ := strings.Cut(arg, "="); key {
+		case "kind":
+			name = value + " messages"
+		case "from", "to":
+			ends += " " + key + " " + value
+		}
+	}
+	return name + ends
 }

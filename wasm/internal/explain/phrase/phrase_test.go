@@ -29,7 +29,7 @@ func TestActionsAreNamedAfterTheMostSignificant(t *testing.T) {
 		"decide n2 vote no;crash n1":           "n1 crashes",
 		"lose a":                               "region a loses its disk",
 		"choose n1 0;drop n1.4;heal":           "The network heals",
-		"deliver n1.3;drop n1.4;reseed":        "A message is dropped",
+		"deliver n1.3;drop n1.4;reseed":        "A message from n1 is dropped",
 	} {
 		if got := phrase.Actions(strings.Split(lines, ";"))[0].Title; got != want {
 			t.Errorf("%s: got %q, want %q", lines, got, want)

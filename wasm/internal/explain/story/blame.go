@@ -1,7 +1,6 @@
 package story
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -11,12 +10,9 @@ import (
 	"quorumlab/wasm/internal/explain/phrase"
 )
 
-// guessedMax is how many faults a card names without reruns.
-const guessedMax = 2
-
 // withCauses returns an outcome's steps with the faults and repairs that it needs, and without the other faults. While the reruns go
-// on, it has no fault at all. key is the event at which the outcome first shows.
-func (t *Teller) withCauses(o *Outcome, key sim.EventID) []Step {
+// on, it has no fault at all, and nor has it if they were given up.
+func (t *Teller) withCauses(o *Outcome) []Step {
 	q := t.inquiry()
 	var named []*faults.Change
 	var remarks []Step
@@ -25,8 +21,7 @@ func (t *Teller) withCauses(o *Outcome, key sim.EventID) []Step {
 	case q.pending():
 		o.Pending = true
 	case q.gaveUp:
-		named = t.guess(q.run, key)
-		shown = func(Step, *faults.Change) bool { return true }
+		o.Text = strings.TrimSpace(o.Text + " Reruns could not single out a cause within their limit.")
 	default:
 		named = q.changes(q.told())
 		if len(named) == 0 && o.Verdict == engine.Good { // an engine may say how the cluster rode out a fault
@@ -59,7 +54,8 @@ func (t *Teller) asides(q *inquiry, changes []*faults.Change) (steps []Step, oth
 	if q.found == nil {
 		return nil, others
 	}
-	for i, counter := range q.found.counterOf {
+	for i := range q.run.Changes {
+		counter := q.found.counterOf[i]
 		if counter == "" {
 			continue
 		}
@@ -90,14 +86,14 @@ func (q *inquiry) told() selection {
 			}
 		}
 	}
-	return q.found.faults | q.found.repairs | q.repairsOf(ended)&^q.remarked()
+	return q.found.faults.and(q.found.repairs).and(q.repairsOf(ended).but(q.remarked()))
 }
 
 // repairsOf returns the repairs that end one of some faults.
 func (q *inquiry) repairsOf(ended selection) (repairs selection) {
 	for i := range q.run.Changes {
 		if slices.ContainsFunc(q.run.Changes[i].Ends, ended.has) {
-			repairs |= 1 << i
+			repairs = repairs.with(i)
 		}
 	}
 	return repairs
@@ -106,20 +102,25 @@ func (q *inquiry) repairsOf(ended selection) (repairs selection) {
 // remarked returns the reader's last repairs if an outcome that is not good would be the same without them.
 func (q *inquiry) remarked() selection {
 	if q.found.needless && q.original.Verdict() != engine.Good {
-		return selections(q.run).latest
+		return q.all.latest
 	}
-	return 0
+	return none
 }
 
 // remarks returns the steps that answer the reader's last actions if the outcome doesn't need them: a repair, or the last fault and its
 // repair where it needs no fault.
 func (t *Teller) remarks(q *inquiry) []Step {
-	all := selections(q.run)
+	all := q.all.faults
+	for _, i := range all.indexes() {
+		if q.run.Changes[i].Command != nil { // its own result answers it
+			all = all.without(i)
+		}
+	}
 	switch {
-	case all.faults != 0 && q.found.faults == 0:
-		last := selection(1) << all.faults.last()
-		return append([]Step{t.stepOf(q.changes(last), needless(all.faults != last, q.found.unnoticed))}, t.stepsOf(q.changes(q.repairsOf(last)))...)
-	case q.remarked() != 0:
+	case all != none && q.found.faults == none:
+		last := none.with(all.last())
+		return append([]Step{t.stepOf(q.changes(last), needless(all != last, q.found.unnoticed))}, t.stepsOf(q.changes(q.repairsOf(last)))...)
+	case q.remarked() != none:
 		return []Step{t.stepOf(q.changes(q.remarked()), ", but that does not change the verdict")}
 	}
 	return nil
@@ -136,25 +137,6 @@ func needless(earlier, unnoticed bool) string {
 		return ", but that affects no client request"
 	}
 	return ", but the verdict is the same without that"
-}
-
-// guess returns the faults to name without reruns: the latest before an event that had not been repaired by then, or else the last.
-func (t *Teller) guess(run *faults.Run, key sim.EventID) (named []*faults.Change) {
-	var last *faults.Change
-	for i := len(run.Changes) - 1; i >= 0 && len(named) < guessedMax; i-- {
-		c := &run.Changes[i]
-		if c.Repair || c.At > t.timeOf(key) {
-			continue
-		}
-		last = cmp.Or(last, c)
-		if run.Lasts(i, t.timeOf(key)) {
-			named = slices.Insert(named, 0, c)
-		}
-	}
-	if len(named) == 0 && last != nil {
-		return []*faults.Change{last}
-	}
-	return named
 }
 
 // stepsOf returns a step for each moment of some changes.
@@ -186,11 +168,22 @@ func (t *Teller) eventOf(c *faults.Change) sim.EventID {
 	trace := t.Recording.Trace()
 	last := min(t.Recording.CountAt(c.At), t.Last)
 	for k := t.Recording.CountAt(c.At-1) + 1; k <= last; k++ {
-		if e := trace.Event(k); e.Kind == sim.KindAction && e.Cause == 0 && t.lineAt(e) == c.Lines[0] {
+		switch e := trace.Event(k); {
+		case e.Kind == sim.KindAction && e.Cause == 0 && t.lineAt(e) == c.Lines[0]:
+			return k
+		case isTriggered(e) && strings.HasPrefix(c.Lines[0], t.triggerOf(e)):
 			return k
 		}
 	}
 	return last
+}
+
+// triggerOf returns how the line begins that can cause a command or a timer.
+func (t *Teller) triggerOf(e *sim.Event) string {
+	if e.Kind == sim.KindTimer {
+		return "fire " + t.head.Global().IDs[e.Node].String() + " "
+	}
+	return "command " + t.head.Global().IDs[e.Node].String() + " "
 }
 
 // changeAt returns the change that an event belongs to, or nil. whole is false if the event can't stand for the change: it is the end
@@ -209,26 +202,21 @@ func (t *Teller) changeAt(run *faults.Run, k sim.EventID) (c *faults.Change, who
 		own := t.lineAt(e)
 		belongs = func(line string) bool { return line == own }
 	case sim.KindCommand, sim.KindTimer:
-		verb := "command "
-		if e.Kind == sim.KindTimer {
-			verb = "fire "
-		}
-		prefix := verb + t.head.Global().IDs[e.Node].String() + " "
-		belongs = func(line string) bool { return strings.HasPrefix(line, prefix) }
+		belongs = func(line string) bool { return strings.HasPrefix(line, t.triggerOf(e)) }
 	default:
 		return nil, false
 	}
 	for i := range run.Changes {
 		if c := &run.Changes[i]; c.At == e.At && slices.ContainsFunc(c.Lines, belongs) {
-			return c, whole || isTriggered(e) && !slices.ContainsFunc(c.Lines, isFault)
+			return c, whole || isTriggered(e) && !slices.ContainsFunc(c.Lines, isUntriggered)
 		}
 	}
 	return nil, false
 }
 
-func isFault(line string) bool {
-	verb, _, _ := strings.Cut(line, " ")
-	return engine.IsFault(engine.Moment{Name: verb})
+// isUntriggered reports whether a line's event is an action of its own, and not a step of a node.
+func isUntriggered(line string) bool {
+	return !strings.HasPrefix(line, "command ") && !strings.HasPrefix(line, "fire ") && !strings.HasPrefix(line, "load ")
 }
 
 func (t *Teller) lineAt(action *sim.Event) string {

@@ -1,35 +1,17 @@
 package story
 
 import (
-	"math/bits"
 	"slices"
 
 	"quorumlab/wasm/internal/explain/faults"
 )
-
-const (
-	faultsMax  = 6  // that reruns examine
-	changesMax = 32 // faults and repairs
-)
-
-// A selection has a bit for each of a run's changes.
-type selection uint32
-
-func (s selection) has(i int) bool          { return s>>i&1 != 0 }
-func (s selection) without(i int) selection { return s &^ (1 << i) }
-
-// first returns the earliest change in a selection, or changesMax.
-func (s selection) first() int { return bits.TrailingZeros32(uint32(s)) }
-
-// last returns the latest change in a selection, or -1.
-func (s selection) last() int { return bits.Len32(uint32(s)) - 1 }
 
 // causes are the changes that a run's outcome needs.
 type causes struct {
 	faults, repairs selection
 	unnoticed       bool // without any fault, the clients get the same responses at the same times
 
-	counterOf [changesMax]string // for a fault that only a counter needs, that counter's name
+	counterOf map[int]string // for a fault that only a counter needs, that counter's name
 
 	latest   selection // the repairs with which the run's changes end, if they end with any
 	needless bool      // the whole run has the same outcome without those
@@ -37,20 +19,13 @@ type causes struct {
 
 // selections returns a run's faults and its repairs.
 func selections(run *faults.Run) (all causes) {
-	for i := range run.Changes {
+	n := len(run.Changes)
+	all.repairs = selectWhere(n, func(i int) bool { return run.Changes[i].Repair })
+	all.faults = selectWhere(n, func(i int) bool { return !run.Changes[i].Repair })
+	all.latest = selectWhere(n, func(i int) bool {
 		c := &run.Changes[i]
-		if !c.Repair || i > 0 && c.At != run.Changes[i-1].At {
-			all.latest = 0
-		}
-		if c.Repair {
-			all.repairs |= 1 << i
-		} else {
-			all.faults |= 1 << i
-		}
-		if c.Repair && !c.HealsNothing() {
-			all.latest |= 1 << i
-		}
-	}
+		return i > all.faults.last() && c.At == run.Changes[n-1].At && !c.HealsNothing()
+	})
 	return all
 }
 
@@ -64,44 +39,41 @@ func findCauses(all causes, rerun func(selection) (likeness, bool)) (found cause
 		}
 		return l
 	}
-	found.faults = neededFaults(all, compare)
-	if found.faults == 0 {
+	found.faults = neededFaults(all, func(faults selection) likeness { return compare(faults.and(all.repairs)) })
+	if found.faults == none {
 		found.unnoticed = compare(all.repairs).unnoticed
 		return found, done
 	}
-	for i := range found.counterOf {
-		if found.faults.has(i) && compare(all.faults.without(i)|all.repairs).same {
-			if l := compare(found.faults.without(i) | all.repairs); l.same && l.missing[i] == countersPart {
+	found.counterOf = map[int]string{}
+	for _, i := range found.faults.indexes() {
+		if compare(all.faults.without(i).and(all.repairs)).same {
+			if l := compare(found.faults.without(i).and(all.repairs)); l.same && l.missing[i] == countersPart {
 				found.counterOf[i] = l.counter
 			}
 		}
 	}
 	found.repairs = all.repairs
-	first := found.faults.first()
-	for i := all.repairs.last(); i >= 0; i-- {
-		if all.repairs.has(i) && (i < first || compare(found.faults|found.repairs.without(i)).same) {
+	for _, i := range slices.Backward(all.repairs.indexes()) {
+		if i < found.faults.first() || compare(found.faults.and(found.repairs.without(i))).same {
 			found.repairs = found.repairs.without(i)
 		}
 	}
-	if all.latest != 0 && all.latest&found.repairs == 0 {
-		found.needless = compare(all.faults | all.repairs&^all.latest).same
+	if all.latest != none && all.latest.but(found.repairs) == all.latest {
+		found.needless = compare(all.faults.and(all.repairs.but(all.latest))).same
 	}
 	return found, done
 }
 
 // neededFaults drops faults for as long as the others still tell the run's story. Where either of two would do, it keeps
-// the one that the engine's exact words and times depend on more, or else the earlier one.
-func neededFaults(all causes, compare func(selection) likeness) selection {
-	var order []int        // in which to drop them
-	var decisive selection // without one of these, the whole run has another label, so they stay
+// the one that the engine's exact words and times depend on more, or else the earlier one. compare plays some faults with all repairs.
+func neededFaults(all causes, compare func(faults selection) likeness) selection {
+	var order []int   // in which to drop them
+	decisive := false // without one of the faults, the whole run has another label
 	without := map[int]likeness{}
-	for i := all.faults.last(); i >= 0; i-- {
-		if !all.faults.has(i) {
-			continue
-		}
-		without[i] = compare(all.faults.without(i) | all.repairs)
+	for _, i := range slices.Backward(all.faults.indexes()) {
+		without[i] = compare(all.faults.without(i))
 		if !without[i].same {
-			decisive |= 1 << i
+			decisive = true
 			continue
 		}
 		if without[i].missing[i] != 0 { // the story needs it, even if a run with still fewer faults happens to be alike
@@ -114,15 +86,15 @@ func neededFaults(all causes, compare func(selection) likeness) selection {
 		order = slices.Insert(order, place, i)
 	}
 	canDrop := func(fault int, from selection) bool {
-		l := compare(from.without(fault) | all.repairs)
+		l := compare(from.without(fault))
 		lost := l.missing[fault]
 		if lost != 0 && from != all.faults {
-			lost &^= compare(from | all.repairs).missing[fault]
+			lost &^= compare(from).missing[fault]
 		}
 		return l.same && lost == 0
 	}
-	if decisive == 0 && compare(all.repairs).same {
-		return 0
+	if !decisive && compare(none).same {
+		return none
 	}
 	needed := all.faults
 	for dropped := true; dropped; {

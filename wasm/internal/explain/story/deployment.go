@@ -27,7 +27,7 @@ func (src *Source) Doubt(v engine.Verdict) string {
 		case c.At > src.Until:
 		case in != nil:
 			incidents = append(incidents, in.Title)
-		case !c.Repair:
+		case !c.Repair && !c.Request:
 			incidents = append(incidents, deployed.AnyFault)
 		}
 	}

@@ -30,6 +30,9 @@ type Findings struct {
 	// Undecided is the number of decide actions whose decision has not come up.
 	Undecided int
 
+	unserved     *unserved                       // keeps a run that its engine calls good from being so
+	clients      map[engine.NodeID]engine.Moment // those that run, and the action since which they do, if any
+	probed       int                             // events that it took to look for that
 	overruled    []sim.Decide
 	unsettled    []sim.HarmCount // the kinds of harm that Harms lacks
 	unchecked    int             // invariants
@@ -51,6 +54,7 @@ func Examine(w *sim.World) *Findings {
 	}
 	harms := f.audit(w)
 	f.Answer = AnswerOf(w, harms)
+	f.checkService(w)
 	return f
 }
 
@@ -73,6 +77,7 @@ func ExamineEnd(w *sim.World, end engine.Time) *Findings {
 	f.complete, f.end, f.Score.Stuck = true, end, stuckAt(w, end)
 	harms := f.audit(w)
 	f.Answer = answerFrom(w, w.FinalSnapshot(harms, end), harms)
+	f.checkService(w)
 	f.Undecided, f.overruled = len(w.Undecided()), w.Overruled()
 	for _, state := range w.Judge() {
 		if state.Unchecked != "" {
@@ -111,10 +116,12 @@ func (f *Findings) Worst() *sim.HarmCount {
 	return nil
 }
 
-// Verdict returns the protocol's verdict, unless the checks show a worse one. Without one, failed or waiting operations make a run
-// degraded.
+// Verdict returns the protocol's verdict, unless the checks or the history show a worse one. Without one, failed or waiting operations
+// make a run degraded.
 func (f *Findings) Verdict() engine.Verdict {
 	switch {
+	case f.unserved != nil:
+		return max(f.floor(), engine.Degraded)
 	case f.concluded():
 		return max(f.floor(), f.Answer.Verdict)
 	case f.Score.trouble() != "":
@@ -127,6 +134,9 @@ func (f *Findings) Verdict() engine.Verdict {
 func (f *Findings) Label() string {
 	if f.adequate() {
 		return f.Answer.Label
+	}
+	if f.unserved != nil && !f.Harmed() {
+		return "Not served"
 	}
 	return [...]string{"Healthy", "Degraded", "Broken"}[f.Verdict()]
 }
@@ -165,6 +175,8 @@ func (f *Findings) Trouble() string {
 	switch {
 	case f.Verdict() == engine.Good:
 		return ""
+	case f.unserved != nil:
+		return f.unserved.title()
 	case f.concluded():
 		return f.Answer.Title
 	}

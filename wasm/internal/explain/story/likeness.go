@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/sim"
 	"quorumlab/wasm/internal/explain/faults"
 	"quorumlab/wasm/internal/explain/phrase"
 )
@@ -33,10 +34,10 @@ type likeness struct {
 	unnoticed bool // its clients get the same responses at the same times
 
 	// These are set only if it is the same.
-	missing   [changesMax]parts // for each fault, what it lacks of the parts that the fault can account for
-	counter   string            // the first counter that it understates, if any
-	sentences int               // how many of the engine's sentences it has word for word
-	steps     int               // how many of its steps, at the same times
+	missing   map[int]parts // for each fault, what it lacks of the parts that the fault can account for
+	counter   string        // the first counter that it understates, if any
+	sentences int           // how many of the engine's sentences it has word for word
+	steps     int           // how many of its steps, at the same times
 }
 
 func (l likeness) closerThan(other likeness) bool {
@@ -47,13 +48,14 @@ func (l likeness) closerThan(other likeness) bool {
 type retelling struct {
 	own, rerun *engine.Answer
 	run        *faults.Run
-	kept       selection // faults
+	suspects   selection // the faults that can be blamed
+	kept       selection // those of them that the rerun has
 	jitter     engine.Time
 }
 
 // likeness compares two answers that have the same verdict and label.
 func (r retelling) likeness() likeness {
-	l := likeness{same: true}
+	l := likeness{same: true, missing: map[int]parts{}}
 	if i := slices.IndexFunc(r.own.Counters, r.understates); i >= 0 {
 		l.counter = r.own.Counters[i].Name
 	}
@@ -61,7 +63,7 @@ func (r retelling) likeness() likeness {
 		if l.counter != "" { // counters cover the whole run
 			l.missing[i] = countersPart
 		}
-		if !r.run.Changes[i].Repair && r.concurrent(i) {
+		if r.suspects.has(i) && r.concurrent(i) {
 			l.missing[i] |= r.missingTitle(i) | r.missingSteps(i)
 		}
 	}
@@ -237,7 +239,8 @@ func countOf(c *engine.Counter) (n int, ok bool) {
 
 // isMechanism reports whether a step tells what the cluster does, and not a fault or a repair.
 func isMechanism(step engine.Reason) bool {
-	return step.Text != "" && !engine.IsFault(step.Moment) && !engine.IsRepair(step.Moment)
+	isAction := slices.Contains(sim.Verbs(), step.Moment.Name) && strings.HasPrefix(step.Moment.Text, step.Moment.Name)
+	return step.Text != "" && !isAction
 }
 
 // sameEvent reports whether another step has most of a step's words, not counting IDs and numbers.

@@ -53,7 +53,11 @@ func (t *Teller) outcome(onsets []onset, chapters []Chapter) *Outcome {
 		key = max(o.Why, onsets[0].event)
 	}
 	o.Verdict, o.Label = f.Verdict(), f.Label()
-	o.Steps = t.generalSteps(key, chapters, o.Steps)
+	if f.unserved != nil && !f.Harmed() {
+		t.tellUnserved(o)
+	} else {
+		o.Steps = t.generalSteps(key, chapters, o.Steps)
+	}
 	if a := f.Answer; a != nil {
 		o.Counters = a.Counters
 		adequate := f.adequate()
@@ -64,7 +68,7 @@ func (t *Teller) outcome(onsets []onset, chapters []Chapter) *Outcome {
 			o.Steps = steps
 		}
 	}
-	o.Steps = t.withCauses(o, key)
+	o.Steps = t.withCauses(o)
 	if !f.Harmed() {
 		if o.Kind = "ok"; o.Verdict != engine.Good {
 			o.Kind = "failed"

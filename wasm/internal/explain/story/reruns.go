@@ -20,18 +20,23 @@ const (
 // An inquiry finds the causes of one outcome, by rerunning its run without some of the faults and repairs.
 type inquiry struct {
 	run    *faults.Run
+	all    causes  // the run's faults and repairs
 	found  *causes // nil while the reruns go on, and if they were given up
 	gaveUp bool
 
-	recording *sim.Recording
-	actions   []sim.Placed
-	original  *Findings
-	until     engine.Time
+	recording    *sim.Recording
+	actions      []sim.Placed
+	original     *Findings
+	begin, until engine.Time // of the episode
+	jitter       engine.Time // how far chance can move a step
 
-	results map[selection]likeness
+	results map[trial]likeness
 	current *replay
 	spent   int // events
 }
+
+// A trial is the changes that a rerun keeps, and those of them that are only the episode's background.
+type trial struct{ kept, background selection }
 
 // inquiry returns the inquiry into the outcome at the last event.
 func (t *Teller) inquiry() *inquiry {
@@ -39,16 +44,15 @@ func (t *Teller) inquiry() *inquiry {
 		return q
 	}
 	p := t.head.Protocol()
-	q := &inquiry{recording: t.Recording, actions: t.actions(), original: t.final, until: t.Until, results: map[selection]likeness{}}
+	settle := engine.Time(sandbox.Settle(p))
+	q := &inquiry{recording: t.Recording, actions: t.actions(), original: t.final, begin: episodeBegin(t.final), until: t.Until,
+		jitter: settle / jittersPerSettle, results: map[trial]likeness{}}
 	q.run = faults.Of(p, q.actions, t.Marks)
-	if t.final.stopped() { // the same violation can come a little later
-		q.until = t.timeOf(t.Last) + engine.Time(sandbox.Settle(p))
-	}
-	switch n := q.run.Count(); {
-	case n == 0:
+	if q.all = selections(q.run); q.all.faults == none {
 		q.found = &causes{}
-	case n > faultsMax || len(q.run.Changes) > changesMax || n*int(t.Last) > rerunEventsMax:
-		q.gaveUp = true
+	}
+	if t.final.stopped() { // the same violation can come a little later
+		q.until = t.timeOf(t.Last) + settle
 	}
 	t.asked = q
 	return q
@@ -71,8 +75,7 @@ func (q *inquiry) pending() bool { return q.found == nil && !q.gaveUp }
 
 // step continues the reruns for about a budget of events.
 func (q *inquiry) step(budget int) {
-	limit := q.spent + budget
-	found, done := findCauses(selections(q.run), func(kept selection) (likeness, bool) { return q.rerun(kept, limit) })
+	found, done := q.search(q.spent + budget)
 	switch {
 	case q.spent > rerunEventsMax:
 		q.gaveUp, q.current = true, nil
@@ -82,54 +85,59 @@ func (q *inquiry) step(budget int) {
 }
 
 // rerun compares the run with one that has only some of its changes. It has no result if that takes the events spent past a limit.
-func (q *inquiry) rerun(kept selection, limit int) (l likeness, done bool) {
-	if l, ok := q.results[kept]; ok {
+func (q *inquiry) rerun(tried trial, limit int) (l likeness, done bool) {
+	if l, ok := q.results[tried]; ok {
 		return l, true
 	}
 	if q.current == nil {
-		q.current = q.begin(kept)
+		q.current = q.fork(tried.kept)
 	}
 	for q.spent < min(limit, rerunEventsMax+1) {
 		cost, finished := q.current.advance(q.until)
 		q.spent += cost
 		if finished {
-			q.results[kept], q.current = q.compare(q.current, kept), nil
-			return q.results[kept], true
+			q.results[tried], q.current = q.compare(q.current, tried), nil
+			return q.results[tried], true
 		}
 	}
 	return likeness{}, false
 }
 
-func (q *inquiry) begin(kept selection) *replay {
-	p, options := q.recording.Head().Protocol(), q.recording.Options()
-	options.NoTrace = p.Answer == nil // only an answer reads the run's past
-	options.Explain = options.Explain && p.Answer != nil
-	w, err := sim.New(p, options)
-	if err != nil {
-		panic(err) // the run began with the same options
-	}
-	r := &replay{world: w, actions: slices.Clone(q.actions)}
+// fork begins a rerun shortly before the first action that it leaves out.
+func (q *inquiry) fork(kept selection) *replay {
+	actions, first := slices.Clone(q.actions), len(q.actions)-1
 	for i := range q.run.Changes {
 		for _, action := range q.run.Changes[i].Actions {
 			if !kept.has(i) {
-				r.actions[action].Action = nil
+				actions[action].Action, first = nil, min(first, action)
 			}
 		}
+	}
+	w, err := q.recording.Before(first)
+	if err != nil {
+		panic(err) // the run began with the same options
+	}
+	r := &replay{world: w, actions: actions[w.Actions():], meter: effort.From(w)}
+	if w.Clonable() {
+		r.shared = q.actions[first].At
 	}
 	q.spent += rerunSetupCost
 	return r
 }
 
-func (q *inquiry) compare(r *replay, kept selection) (l likeness) {
+func (q *inquiry) compare(r *replay, tried trial) (l likeness) {
+	ops := q.recording.Head().Ops()[:q.original.operations]
 	l.same = r.findings.gist() == q.original.gist()
-	if own, theirs := q.original.Answer, r.findings.Answer; l.same && own != nil && theirs != nil {
-		jitter := engine.Time(sandbox.Settle(r.world.Protocol())) / jittersPerSettle
-		l = retelling{own: own, rerun: theirs, run: q.run, kept: kept & selections(q.run).faults, jitter: jitter}.likeness()
+	if l.same && !q.original.Harmed() { // the label alone doesn't say how long the trouble lasted
+		l.same = amountParts*q.longestWait(r.findings, r.world.OpsSoFar()) >= (amountParts-1)*q.longestWait(q.original, ops)
+	}
+	if own, theirs := q.original.Answer, r.findings.Answer; l.same && own != nil && theirs != nil && q.original.unserved == nil {
+		suspects := q.all.faults.but(tried.background)
+		l = retelling{own: own, rerun: theirs, run: q.run, suspects: suspects, kept: suspects.but(suspects.but(tried.kept)), jitter: q.jitter}.likeness()
 	}
 	if q.original.stopped() { // a violated invariant gets its smallest counterexample
-		clear(l.missing[:])
+		clear(l.missing)
 	}
-	ops := q.recording.Head().Ops()[:q.original.operations]
 	l.unnoticed = len(ops) > 0 && slices.EqualFunc(ops, r.world.OpsSoFar(), func(a, b sim.Op) bool {
 		if a.Open() || a.Return > q.original.event {
 			return a.CallAt == b.CallAt && b.Open()
@@ -142,9 +150,12 @@ func (q *inquiry) compare(r *replay, kept selection) (l likeness) {
 // A replay is one rerun. It applies the remaining actions exactly as they were recorded, and skips one that no longer applies, such as
 // the restart of a node that has not crashed.
 type replay struct {
-	world    *sim.World
-	actions  []sim.Placed // those still to come; one that is left out has no Action
-	meter    effort.Meter
+	world   *sim.World
+	actions []sim.Placed // those still to come; one that is left out has no Action
+	meter   effort.Meter
+	// shared is where it begins to differ from the run. The few events from its checkpoint to there cost nothing, because the
+	// checkpoints depend on how far the run has been computed.
+	shared   sim.Position
 	findings *Findings
 }
 
@@ -163,7 +174,10 @@ func (r *replay) advance(until engine.Time) (cost int, finished bool) {
 		}
 	case !w.Next(until):
 		r.findings = ExamineEnd(w, until)
-		return rerunSetupCost + len(w.Ops())/8, r.findings.checker == nil
+		return rerunSetupCost + len(w.Ops())/8 + r.findings.probed, r.findings.checker == nil
 	}
-	return r.meter.Event(w), false
+	if cost = r.meter.Event(w); w.Position().Before(r.shared) {
+		return 0, false
+	}
+	return cost, false
 }

@@ -3,9 +3,11 @@
 // It reads a recorded run in four passes:
 //
 //  1. A scanner collects the events that could begin a chapter, such as faults and new leaders, and ranks them.
-//  2. The state at the end is examined for harm, such as lost writes, and for violations. These are the [Findings].
+//  2. The state at the end is examined for harm, such as lost writes, and for violations, and the history for a client that is not
+//     served. These are the [Findings], and no verdict is better than they allow.
 //  3. For each kind of harm, a binary search over the recording finds its onset: the event at which it first shows.
-//  4. Reruns leave out some of the faults. The [Outcome] names those without which the run would tell another story.
+//  4. Reruns leave out some of the faults. The [Outcome] names those without which the run would tell another story. Every
+//     click can be one, except those that were over before the card's first step. If the reruns reach their limit, it names none.
 //
 // For example, a reader crashes and restarts a follower, and later isolates the leader and crashes it, which loses two writes. Each
 // fault can begin a chapter, and the chapter with the onset is labeled with the lost writes. If a rerun without the follower's crash
