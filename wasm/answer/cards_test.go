@@ -1,6 +1,7 @@
 package answer_test
 
 import (
+	"errors"
 	"flag"
 	"fmt"
 	"os"
@@ -13,6 +14,7 @@ import (
 	"quorumlab/protocols/all"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/sim"
+	"quorumlab/wasm/internal/clicktest"
 )
 
 var (
@@ -21,16 +23,82 @@ var (
 	cardsTo   = flag.String("cards", "", "`directory` for each visit's scenario, with its card as a comment")
 )
 
-// A finished visit has played on to its end card.
-type finished struct {
-	*visit
-	card *outcome
-	fix  fixSearch
-	end  engine.Time
-	run  *sim.Recording // the same run, headless
+// A mix is a kind of random visit.
+type mix struct {
+	name      string
+	faultsMax int
+	basic     bool // every one of its cards must be right
 }
 
-// With -v, this prints every end card.
+var (
+	basicMix = mix{"basic", 3, true}
+	shortMix = mix{"short", 3, false}
+	longMix  = mix{"long", 12, false}
+)
+
+// A finished visit has played on to its end card.
+type finished struct {
+	*page
+	name   string
+	moves  []clicktest.Move
+	card   *outcome
+	fix    fixSearch
+	end    engine.Time
+	run    *sim.Recording // the same run, headless
+	oracle *oracle
+	flaws  []flaw
+}
+
+// visit plays a sandbox at random, and judges its card.
+func (m mix) visit(t *testing.T, protocol *engine.Protocol, seed int) *finished {
+	f := m.play(t, protocol, seed)
+	if f.card.Kind != "limit" {
+		f.flaws = f.oracle.flawsOf(f.card, f.fixSettings())
+	}
+	return f
+}
+
+func (m mix) play(t *testing.T, protocol *engine.Protocol, seed int) *finished {
+	play := clicktest.Play
+	if m.basic {
+		play = clicktest.PlayBasic
+	}
+	v, err := play(protocol, seed, m.faultsMax)
+	if err != nil {
+		t.Fatal(err)
+	}
+	f := finish(t, v)
+	f.name, f.oracle.exact = fmt.Sprintf("%s-%s-%d", protocol.Name, m.name, seed), m.basic
+	return f
+}
+
+// finish opens a visit in a page, and waits for its card and its fix.
+func finish(t *testing.T, v *clicktest.Visit) *finished {
+	p := open(t, v.Protocol, "")
+	p.play(v.Text)
+	s := p.story()
+	if s.Outcome == nil {
+		t.Fatalf("the run has no card:\n%s", v.Text)
+	}
+	f := &finished{page: p, moves: v.Moves, card: s.Outcome, end: engine.Time(s.End)}
+	if f.card.Fixable {
+		f.fix = p.fix()
+	}
+	script, r := runText(t, v.Text)
+	f.run = replayOf(t, r.Recording(), f.end)
+	f.oracle = newOracle(t, v, script, f.run, f.end)
+	return f
+}
+
+func (f *finished) fixSettings() string {
+	if f.fix.Fix == nil {
+		return ""
+	}
+	return f.fix.Fix.Settings
+}
+
+// Odd seeds play a few basic faults, and the oracle must find nothing wrong. Even seeds play any actions, for which
+// TestRatesOfWrongCards bounds what it finds. With -v, this prints every end card.
 func TestCardsAfterRandomClicks(t *testing.T) {
 	for _, e := range all.Protocols() {
 		t.Run(e.Protocol.Name, func(t *testing.T) {
@@ -43,29 +111,36 @@ func TestCardsAfterRandomClicks(t *testing.T) {
 }
 
 func checkVisit(t *testing.T, protocol *engine.Protocol, seed int) {
-	v := visitAtRandom(t, protocol, seed)
-	s := v.story()
-	if s.Outcome == nil || s.Outcome.Kind == "limit" {
-		t.Fatalf("the run has no verdict:\n%s", v.text)
+	var f *finished
+	if seed%2 == 1 {
+		f = basicMix.visit(t, protocol, seed)
+	} else {
+		f = shortMix.play(t, protocol, seed)
 	}
-	f := &finished{visit: v, card: s.Outcome, end: engine.Time(s.End)}
-	if f.card.Fixable {
-		f.fix = v.page.fix()
+	t.Log("\n" + f.String())
+	f.save()
+	if f.card.Kind == "limit" {
+		t.Fatal("the run has no verdict")
 	}
-	f.run = replayOf(t, v.recording(), nil, f.end)
-	report := f.String()
-	t.Log("\n" + report)
-	if *cardsTo != "" {
-		if err := os.WriteFile(filepath.Join(*cardsTo, fmt.Sprintf("%s-%d.txt", protocol.Name, seed)), []byte(report), 0o600); err != nil {
-			t.Fatal(err)
+	for _, found := range f.flaws {
+		if found.wrong() {
+			t.Error(found)
 		}
 	}
 	f.checkWords()
 	f.checkCommandLine()
-	f.checkCauses()
-	f.checkService()
-	f.checkFix()
+	f.checkFixKeepsTheClicks()
 	f.checkRepair() // last, since it changes the run
+}
+
+// save writes the visit to the directory of the flag -cards, if there is one.
+func (f *finished) save() {
+	if *cardsTo == "" {
+		return
+	}
+	if err := errors.Join(os.MkdirAll(*cardsTo, 0o750), os.WriteFile(filepath.Join(*cardsTo, f.name+".txt"), []byte(f.String()), 0o600)); err != nil {
+		f.t.Fatal(err)
+	}
 }
 
 // scenario returns a text that ends when the card shows.
@@ -78,13 +153,17 @@ func (f *finished) scenario() string {
 	return text
 }
 
-// String returns the scenario, followed by its card as a comment.
+// String returns the scenario, followed by its card and its flaws as a comment.
 func (f *finished) String() string {
 	card := (&frame{Counters: f.card.Counters}).scoreboard() + "\n" + f.card.String()
 	if f.fix.Fix != nil {
 		card += "\nFix: " + f.fix.Fix.Settings
 	}
-	return f.scenario() + "\n# " + strings.ReplaceAll(strings.TrimSpace(card+"\n"+f.fix.Says), "\n", "\n# ") + "\n"
+	card = strings.TrimSpace(card + "\n" + f.fix.Says)
+	for _, found := range f.flaws {
+		card += "\nOracle: " + found.String()
+	}
+	return f.scenario() + "\n# " + strings.ReplaceAll(card, "\n", "\n# ") + "\n"
 }
 
 // garbled matches a missing or impossible number or name.
@@ -134,6 +213,14 @@ func (f *finished) checkCommandLine() {
 	}
 }
 
+func (f *finished) checkFixKeepsTheClicks() {
+	if settings := f.fixSettings(); settings != "" {
+		if dropped := ask[progress](f.page, "vary 1\n%s", settings).Dropped; len(dropped) > 0 {
+			f.t.Errorf("the fix %s drops %+v", settings, dropped)
+		}
+	}
+}
+
 // lasting returns the faults that are in effect in a world, apart from those that its sandbox starts with.
 func lasting(w *sim.World) (faults []string) {
 	for _, m := range w.Snapshot(nil).Members {
@@ -158,7 +245,7 @@ func (f *finished) checkRepair() {
 		f.t.Errorf("no repair is offered for %v", faults)
 	default:
 		applied := repair.Incident >= 0 && f.press(repair.Incident, int64(f.end)) || repair.Incident < 0 && f.act(int64(f.end), repair.Lines...)
-		w := replayOf(f.t, f.recording(), nil, 0).Head()
+		w := replayOf(f.t, f.recording(), 0).Head()
 		if w.Ending() != nil { // a restart can show that an invariant is violated
 			return
 		}

@@ -11,6 +11,8 @@ import (
 	"quorumlab/protocols/all"
 	"quorumlab/protocols/all/registry"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/scenario"
+	"quorumlab/protocols/sim"
 	"quorumlab/wasm/bridge"
 )
 
@@ -127,6 +129,60 @@ func (p *page) press(incident int, at int64) bool {
 	}
 	p.text = ask[progress](p, "incident 1 %d %d %d", k, at, incident).Text
 	return true
+}
+
+// act applies some lines at a time, and reports whether the page has accepted them.
+func (p *page) act(at int64, lines ...string) bool {
+	for _, line := range lines {
+		var response struct {
+			Text  string
+			Error any
+		}
+		if err := json.Unmarshal(p.bridge.Handle(fmt.Appendf(nil, "act 1 %d %d\n%s", p.reach(at), at, line)), &response); err != nil {
+			p.t.Fatal(err)
+		}
+		if response.Error != nil {
+			return false
+		}
+		p.text = response.Text
+	}
+	return true
+}
+
+// recording runs the page's text as the command line does.
+func (p *page) recording() *sim.Recording {
+	_, r := runText(p.t, p.text)
+	return r.Recording()
+}
+
+func runText(t *testing.T, text string) (*scenario.Script, *scenario.Runner) {
+	t.Helper()
+	script, err := scenario.Parse(text, all.Protocol)
+	if err != nil {
+		t.Fatalf("%v\n%s", err, text)
+	}
+	r, err := scenario.Run(script)
+	if err != nil {
+		t.Fatalf("%v\n%s", err, text)
+	}
+	return script, r.Main()
+}
+
+// replayOf plays a run's actions again, and then goes on up to a time.
+func replayOf(t *testing.T, of *sim.Recording, until engine.Time) *sim.Recording {
+	rec, err := sim.Record(of.Head().Protocol(), of.Options())
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, a := range of.Actions() {
+		for rec.StepTo(a.At) {
+		}
+		if err := rec.Act(a.Action); err != nil {
+			t.Fatal(err)
+		}
+	}
+	rec.Run(until)
+	return rec
 }
 
 // after opens a sandbox and plays an incident. If that doesn't apply to a healthy cluster, it follows the first incident after which

@@ -8,84 +8,145 @@ import (
 	"quorumlab/protocols/sim"
 )
 
-// fromMenu returns a line of one of the menus, and the line that ends it, if there is one. It returns no line if the menu is empty.
-func (v *Visit) fromMenu() (line, undo string) {
-	s := v.world.Snapshot(nil)
-	clientsToo := v.random.IntN(5) == 0
-	ids := s.Select(func(m engine.Member) bool { return clientsToo || !m.Outside })
+// fromMenu returns a line of one of the menus, or "" if that menu is empty.
+func (v *Visit) fromMenu() string {
+	ids := v.targets()
 	if len(ids) == 0 {
-		return "", ""
+		return ""
 	}
-	if aimed := v.random.IntN(2) == 0; aimed { // a reader often aims at the first node, which leads
-		v.random.Shuffle(len(ids)-1, func(i, j int) { ids[i+1], ids[j+1] = ids[j+1], ids[i+1] })
-	} else {
-		v.random.Shuffle(len(ids), func(i, j int) { ids[i], ids[j] = ids[j], ids[i] })
-	}
-	switch n := v.random.IntN(21); {
+	switch n := v.random.IntN(24); {
 	case n < 8:
-		return v.onNode(ids[0].String())
+		return v.onNode(ids[0])
 	case n < 16:
 		return v.onNetwork(ids)
+	case v.basic:
+		return ""
 	case n < 18:
 		return v.onMessage()
 	case n < 20:
-		return v.command(pick(v, s.Members...)), ""
+		to, command := v.command()
+		return "command " + to.String() + " " + command
+	case n < 21:
+		node, _ := v.world.Node(ids[0])
+		return pick(v, "add "+node.Role.Name, "remove "+ids[0].String())
+	case n < 22:
+		return v.onWaiting()
 	}
-	return pick(v, "add "+s.Member(ids[0]).Role, "remove "+ids[0].String()), ""
+	return v.fromMore(ids)
 }
 
-func (v *Visit) onNode(id string) (line, undo string) {
-	crash := [2]string{"crash " + id, "restart " + id}
-	click := pick(v, crash, crash, crash, [2]string{"lose " + id, "restart " + id}, [2]string{"pause " + id, "resume " + id},
-		[2]string{"slow " + id + " speed=20%", "slow " + id + " speed=100%"},
-		[2]string{"skew " + id + " rate=" + pick(v, "50%", "150%", "200%"), "skew " + id + " rate=100%"},
-		[2]string{"manual " + id + " on", "manual " + id + " off"})
-	return click[0], click[1]
+// targets returns the nodes that a click may name, in random order.
+func (v *Visit) targets() []engine.NodeID {
+	clientsToo := v.oneIn(5)
+	ids := v.world.Snapshot(nil).Select(func(m engine.Member) bool { return clientsToo || !m.Outside })
+	rest := ids
+	if len(ids) > 0 && v.oneIn(2) { // a reader often aims at the first node, which leads
+		rest = ids[1:]
+	}
+	v.random.Shuffle(len(rest), func(i, j int) { rest[i], rest[j] = rest[j], rest[i] })
+	return ids
 }
 
-func (v *Visit) onNetwork(ids []engine.NodeID) (line, undo string) {
-	if len(ids) < 2 {
-		return "", ""
-	}
-	a, pair := ids[0].String(), ids[0].String()+" "+ids[1].String()
+func (v *Visit) onNode(node engine.NodeID) string {
+	id := node.String()
 	switch v.random.IntN(8) {
 	case 0:
-		return "isolate " + a, "heal"
+		return "lose " + id
 	case 1:
-		return "cut " + pair + pick(v, "", " both=true"), "heal"
+		return "pause " + id + v.sometimes(3, "for="+v.while())
 	case 2:
-		k := 1 + v.random.IntN(len(ids)-1)
-		return sim.Line(sim.Partition{Groups: [][]engine.NodeID{slices.Sorted(slices.Values(ids[:k])), slices.Sorted(slices.Values(ids[k:]))}}), "heal"
-	case 3, 4, 5:
-		return "link " + pair + " " + pick(v, "loss=50%", "loss=100%", "latency=200ms", "latency=2s", "latency=10s") + " both=true", "link " + pair + " both=true"
+		return "slow " + id + " speed=" + pick(v, "20%", "20%", "10%")
+	case 3:
+		return "skew " + id + " " + pick(v, "rate=50%", "rate=150%", "rate=200%", "offset="+pick(v, "", "-")+v.while())
+	case 4:
+		return "manual " + id + " on" + v.sometimes(4, "patience="+v.while())
 	}
-	filter := pick(v, "from=", "to=") + a
-	return "hold " + filter, "release " + filter
+	return "crash " + id + v.sometimes(6, pick(v, "disk=kept", "disk=torn", "silent=true"))
+}
+
+func (v *Visit) onNetwork(ids []engine.NodeID) string {
+	a := ids[0].String()
+	if len(ids) == 1 { // its only links are to clients
+		ids = append(ids, v.world.Snapshot(nil).Select(func(m engine.Member) bool { return m.Outside })...)
+	}
+	b := ids[min(1, len(ids)-1)].String()
+	switch v.random.IntN(8) {
+	case 0:
+		return "isolate " + a
+	case 1:
+		return "cut " + a + " " + b + v.sometimes(2, "both=true")
+	case 2:
+		k := 1 + v.random.IntN(max(1, len(ids)-1))
+		return sim.Line(sim.Partition{Groups: [][]engine.NodeID{slices.Sorted(slices.Values(ids[:k])), slices.Sorted(slices.Values(ids[k:]))}})
+	case 3, 4, 5:
+		setting := pick(v, "loss=50%", "loss=100%", "loss=50%", "loss=100%", "latency=200ms", "latency=2s", "latency=10s",
+			pick(v, "dup=50%", "order=any latency=1ms..200ms", "order=fifo"))
+		return "link " + a + " " + b + " " + setting + pick(v, " both=true", " both=true", " both=true", "")
+	}
+	return "hold " + pick(v, "from="+a, "to="+a, "from="+a, "to="+a, "from="+a+" to="+b)
 }
 
 // onMessage waits for a message to be in flight, and acts on it.
-func (v *Visit) onMessage() (line, undo string) {
+func (v *Visit) onMessage() string {
 	w := v.world
-	for i := 0; i < 200 && len(w.InFlight()) == 0 && w.Next(w.Now()+engine.Time(v.Protocol.Sandbox.Settle)); i++ {
+	for i := 0; i < 200 && len(w.InFlight()) == 0 && w.Next(w.Now()+engine.Time(v.settle())); i++ {
 	}
 	w.Run(w.Now() + 3)
-	flying := w.InFlight()
-	if len(flying) == 0 {
-		return "", ""
+	m := pick(v, w.InFlight()...)
+	switch {
+	case m.Body == nil:
+		return ""
+	case v.oneIn(2):
+		return "hold" + v.sometimes(2, fmt.Sprintf("from=%v to=%v", m.From, m.To)) + " kind=" + engine.Quote(engine.KindOf(m.Body))
 	}
-	m := pick(v, flying...)
-	if v.random.IntN(2) == 0 {
-		filter := pick(v, fmt.Sprintf("from=%v to=%v ", m.From, m.To), "") + "kind=" + engine.Quote(engine.KindOf(m.Body))
-		return "hold " + filter, "release " + filter
-	}
-	return fmt.Sprintf(pick(v, "drop %v", "duplicate %v", "deliver %v", "delay %v by=1s"), m.ID), ""
+	return fmt.Sprintf(pick(v, "drop %v", "duplicate %v", "deliver %v", "delay %v by=1s"), m.ID)
 }
 
-// command returns one of a node's commands, with its form's default values.
-func (v *Visit) command(m engine.Member) string {
-	node, _ := v.world.Node(m.ID)
-	if len(node.Role.Commands) == 0 {
-		return ""
+// onWaiting acts on what earlier clicks have stopped: held messages, and the inboxes and timers of nodes that are driven by hand.
+func (v *Visit) onWaiting() string {
+	var messages, timers []string
+	for _, m := range v.world.InFlight() {
+		switch m.State {
+		case sim.IsHeld:
+			messages = append(messages, "drop held", "deliver "+m.ID.String())
+		case sim.Waiting:
+			messages = append(messages, "drop "+m.ID.String(), "deliver "+m.ID.String())
+		}
 	}
-	return "command " + m.ID.String() + " " + engine.Print(pick(v, node.Role.Commands...))
+	for _, id := range v.world.Global().IDs {
+		if node, _ := v.world.Node(id); node.Flags&sim.FlagManual != 0 {
+			for _, t := range v.world.Timers(id) {
+				timers = append(timers, sim.Line(sim.Fire{Node: id, Timer: t.Body, Scope: t.Scope}))
+			}
+		}
+	}
+	if len(timers) > 0 && v.oneIn(2) {
+		return pick(v, timers...)
+	}
+	return pick(v, messages...)
+}
+
+// fromMore returns one of the rare actions: those of the menu "More", a lesson's controls, and a move to another region.
+func (v *Visit) fromMore(ids []engine.NodeID) string {
+	id := ids[0].String()
+	switch v.random.IntN(7) {
+	case 0:
+		to, command := v.command()
+		return "load " + to.String() + " " + command + pick(v, " think=", " every=") + v.while() + v.sometimes(2, "count=5")
+	case 1:
+		nodes := engine.AppendIDs(nil, slices.Sorted(slices.Values(ids[:1+v.random.IntN(len(ids))])), ',')
+		return fmt.Sprintf("fail %s every=exp(%v) for=exp(%s)", nodes, 2*v.settle(), v.while()) +
+			v.sometimes(4, pick(v, "disk=kept", "disk=torn", "disk=gone")) + v.sometimes(2, "count=2")
+	case 2:
+		return fmt.Sprint("choose ", id, " ", v.random.IntN(2), " ", v.random.IntN(3))
+	case 3:
+		decision := pick(v, v.Protocol.Decisions...)
+		return "decide " + pick(v, ids...).String() + " " + decision.Name + " " + pick(v, decision.OptionNames()...)
+	case 4:
+		s := pick(v, v.Protocol.Sandbox.Settings...)
+		return "set " + pick(v, s.Param+"="+engine.Quote(pick(v, s.Choices...)), pick(v, "loss=10%", "dup=10%", "latency=100ms"))
+	case 5:
+		return "region " + pick(v, v.world.Regions()...).Name + " " + id
+	}
+	return fmt.Sprint("reseed ", 1+v.random.IntN(99))
 }

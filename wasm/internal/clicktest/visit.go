@@ -4,6 +4,7 @@ package clicktest
 
 import (
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -13,58 +14,54 @@ import (
 	"quorumlab/wasm/internal/explain/sandbox"
 )
 
-// A Move is one click. Each has a time of its own.
-type Move struct {
-	At     engine.Time
-	Ended  engine.Time // when a repair ended it, or 0
-	Line   string      // "incident" for an incident's button
-	Repair bool
-
-	undo string
-}
-
 // A Visit is a sandbox after some clicks.
 type Visit struct {
 	Protocol *engine.Protocol
 	Text     string // the scenario, up to the end card
 	Moves    []Move
 
+	basic  bool
 	script *scenario.Script
 	world  *sim.World
 	random *rand.Rand
 }
 
-// Play opens a protocol's sandbox, sometimes changes a setting, and clicks from one up to some faults, many of which it repairs.
+// Play opens a protocol's sandbox, sometimes changes a setting, and clicks from one up to some faults, many of which it repairs. Any
+// action of the menus can be a fault.
 func Play(p *engine.Protocol, seed, faultsMax int) (*Visit, error) {
-	v := &Visit{Protocol: p, Text: strings.TrimSpace(p.Sandbox.Scenario) + "\n"}
-	v.random = rand.New(rand.NewPCG(uint64(seed), uint64(len(p.Sandbox.Scenario))))
-	if v.random.IntN(3) == 0 {
-		v.changeSetting()
-	}
-	if err := v.open(); err != nil {
+	return play(&Visit{Protocol: p}, seed, faultsMax)
+}
+
+// PlayBasic is like [Play], but only presses incidents, stops or slows nodes, and cuts links in both directions.
+func PlayBasic(p *engine.Protocol, seed, faultsMax int) (*Visit, error) {
+	return play(&Visit{Protocol: p, basic: true}, seed, faultsMax)
+}
+
+var basicLine = regexp.MustCompile(`^(crash \w+$|pause|lose|slow|isolate|partition|cut .* both=true)`)
+
+func play(v *Visit, seed, faultsMax int) (*Visit, error) {
+	if err := v.open(seed); err != nil {
 		return nil, err
 	}
 	for range 1 + v.random.IntN(faultsMax) {
-		v.fault()
-		for n := 0; n < 2 && v.random.IntN(2) == 0; n++ {
-			v.repair()
+		v.move(v.fault)
+		for n := 0; n < 2 && v.oneIn(2); n++ {
+			if len(v.repairs()) > 0 {
+				v.move(v.repair)
+			}
 		}
 	}
-	v.Text += "run " + p.Sandbox.Settle.String() + "\n"
+	v.Text += "run " + v.settle().String() + "\n"
 	return v, nil
 }
 
-func (v *Visit) changeSetting() {
-	if len(v.Protocol.Sandbox.Settings) == 0 {
-		return
+func (v *Visit) open(seed int) (err error) {
+	box := v.Protocol.Sandbox
+	v.Text = strings.TrimSpace(box.Scenario) + "\n"
+	v.random = rand.New(rand.NewPCG(uint64(seed), uint64(len(box.Scenario))))
+	if v.oneIn(3) && len(box.Settings) > 0 {
+		v.changeSetting()
 	}
-	s := pick(v, v.Protocol.Sandbox.Settings...)
-	head, rest, _ := strings.Cut(v.Text, "\n")
-	words := slices.DeleteFunc(strings.Fields(head), func(w string) bool { return strings.HasPrefix(w, s.Param+"=") })
-	v.Text = strings.Join(words, " ") + " " + s.Param + "=" + engine.Quote(pick(v, s.Choices...)) + "\n" + rest
-}
-
-func (v *Visit) open() (err error) {
 	if v.script, err = scenario.Parse(v.Text, func(string) *engine.Protocol { return v.Protocol }); err != nil {
 		return err
 	}
@@ -73,96 +70,123 @@ func (v *Visit) open() (err error) {
 		return err
 	}
 	v.world = result.Main().Recording().Head()
-	v.world.Run(engine.Time(v.Protocol.Sandbox.Warmup))
+	v.world.Run(engine.Time(box.Warmup))
 	return nil
 }
 
-// wait lets time pass, more often a little than a lot. The odd microseconds keep a click apart from the engine's own events.
-func (v *Visit) wait() {
-	limit := int64(v.Protocol.Sandbox.Settle/engine.Millisecond) >> v.random.IntN(4)
+func (v *Visit) changeSetting() {
+	s := pick(v, v.Protocol.Sandbox.Settings...)
+	head, rest, _ := strings.Cut(v.Text, "\n")
+	words := slices.DeleteFunc(strings.Fields(head), func(w string) bool { return strings.HasPrefix(w, s.Param+"=") })
+	v.Text = strings.Join(words, " ") + " " + s.Param + "=" + engine.Quote(pick(v, s.Choices...)) + "\n" + rest
+}
+
+// move waits, more often a little than a lot, and then tries clicks until one applies. The odd microseconds keep a click apart from
+// the engine's own events.
+func (v *Visit) move(click func() bool) {
+	limit := int64(v.settle()/engine.Millisecond) >> v.random.IntN(4)
 	v.world.Run(v.world.Now() + engine.Time(1+v.random.Int64N(limit))*engine.Time(engine.Millisecond) + 7)
-}
-
-// fault waits, and then tries clicks until one applies.
-func (v *Visit) fault() {
-	v.wait()
-	for tries := 0; tries < 20 && v.world.Ending() == nil; tries++ {
-		if m, ok := v.click(); ok {
-			m.At = v.world.Now()
-			v.Moves = append(v.Moves, m)
-			return
-		}
+	for tries := 0; tries < 20 && v.world.Ending() == nil && !click(); tries++ {
 	}
 }
 
-func (v *Visit) click() (m Move, ok bool) {
-	if v.random.IntN(7) == 0 {
-		return v.incident()
+func (v *Visit) fault() bool {
+	if v.oneIn(7) {
+		return v.press(false)
 	}
-	m.Line, m.undo = v.fromMenu()
-	return m, m.Line != "" && v.do(m.Line)
+	line := v.fromMenu()
+	return (!v.basic || basicLine.MatchString(line)) && v.do(line, false)
 }
 
-// repair ends one of the faults that last.
-func (v *Visit) repair() {
-	lasting := slices.DeleteFunc(slices.Clone(v.Moves), func(m Move) bool { return m.undo == "" || m.Ended != 0 })
-	if len(lasting) == 0 || v.world.Ending() != nil {
-		return
+// repair ends one or more of the faults that last.
+func (v *Visit) repair() bool {
+	if v.oneIn(6) {
+		return v.press(true)
 	}
-	v.wait()
-	undo := pick(v, lasting...).undo
-	if !v.do(undo) {
-		return
+	line := pick(v, v.repairs()...)
+	if verb, _, _ := strings.Cut(line, " "); (verb == "heal" || verb == "release") && v.oneIn(2) {
+		line = verb // of everything
 	}
-	for i := range v.Moves {
-		if m := &v.Moves[i]; m.undo == undo && m.Ended == 0 {
-			m.Ended = v.world.Now()
-		}
-	}
-	v.Moves = append(v.Moves, Move{At: v.world.Now(), Line: undo, Repair: true})
+	return v.do(line, true)
 }
 
 // do applies a line, unless the page would refuse it.
-func (v *Visit) do(line string) bool {
+func (v *Visit) do(line string, repair bool) bool {
+	a, err := v.parse(line)
+	if err != nil || v.world.Pointless(a) != nil {
+		return false
+	}
+	return v.apply(Move{Repair: repair}, "", a)
+}
+
+func (v *Visit) parse(line string) (sim.Action, error) {
 	words, err := engine.Words(line)
 	if err != nil {
-		return false
+		return nil, err
 	}
-	a, err := v.world.ParseAction(words)
-	return err == nil && v.world.Pointless(a) == nil && v.apply(a)
+	return v.world.ParseAction(words)
 }
 
-func (v *Visit) apply(a sim.Action) bool {
-	at := v.world.Position()
-	if v.world.Apply(a) != nil {
-		return false
-	}
-	v.Text += "at " + at.String() + " " + sim.Line(a) + "\n"
-	return true
-}
-
-func (v *Visit) incident() (m Move, ok bool) {
+// press tries the button of an incident.
+func (v *Visit) press(repair bool) bool {
 	in := pick(v, v.Protocol.Sandbox.Incidents...)
-	if in.Repairs || in.Interactive {
-		return m, false
+	if in.Repairs != repair || in.Interactive && v.basic {
+		return false
 	}
 	sandbox.Await(v.world, &in)
 	actions, chapter, err := v.script.ResolveIncident(v.world, &in)
-	if err != nil || len(actions) == 0 || v.world.Ending() != nil {
-		return m, false
+	if err != nil || v.world.Ending() != nil {
+		return false
 	}
-	v.Text += "at " + v.world.Position().String() + " " + chapter.String() + "\n"
-	for _, a := range actions {
-		v.apply(a)
-		switch a := a.(type) {
-		case sim.Crash:
-			m.undo = "restart " + a.Node.String()
-		case sim.Cut, sim.Isolate, sim.Partition:
-			m.undo = "heal"
-		}
-	}
-	m.Line = "incident"
-	return m, true
+	heading := "at " + v.world.Position().String() + " " + chapter.String() + "\n"
+	return v.apply(Move{Repair: repair, Incident: in.Title, Chapter: chapter.Title}, heading, actions...)
 }
 
-func pick[T any](v *Visit, options ...T) T { return options[v.random.IntN(len(options))] }
+// apply adds a move with those of some actions that apply, and reports whether there are any.
+func (v *Visit) apply(m Move, heading string, actions ...sim.Action) bool {
+	m.At = v.world.Now()
+	text := heading
+	for _, a := range actions {
+		if at := v.world.Position(); v.world.Apply(a) == nil {
+			m.Lines = append(m.Lines, sim.Line(a))
+			text += "at " + at.String() + " " + sim.Line(a) + "\n"
+		}
+	}
+	if len(m.Lines) > 0 {
+		v.Text, v.Moves = v.Text+text, withMove(v.Moves, m)
+	}
+	return len(m.Lines) > 0
+}
+
+// repairs returns the lines that would end a fault.
+func (v *Visit) repairs() (lines []string) {
+	for _, m := range v.Moves {
+		lines = append(lines, m.undo...)
+	}
+	return lines
+}
+
+func (v *Visit) settle() engine.Duration { return v.Protocol.Sandbox.Settle }
+
+// while returns a part of the time to settle.
+func (v *Visit) while() string {
+	return (v.settle() / pick[engine.Duration](v, 2, 3, 10)).Rounded().String()
+}
+
+func (v *Visit) oneIn(n int) bool { return v.random.IntN(n) == 0 }
+
+// sometimes returns some words once in n times, and otherwise none.
+func (v *Visit) sometimes(n int, words string) string {
+	if v.oneIn(n) {
+		return " " + words
+	}
+	return ""
+}
+
+// pick returns one of some options, or the zero value if there are none.
+func pick[T any](v *Visit, options ...T) (picked T) {
+	if len(options) == 0 {
+		return picked
+	}
+	return options[v.random.IntN(len(options))]
+}
