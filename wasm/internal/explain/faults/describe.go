@@ -17,7 +17,7 @@ func Describe(changes []*Change) string {
 		case c.Mark != nil:
 			clauses = append(clauses, c.incidentClause())
 		case c.Command != nil:
-			clauses = append(clauses, commandClause(c.Command))
+			clauses, lines = append(append(clauses, allClauses(lines)...), commandClause(c.Command)), nil
 		case c.byHand && len(c.Lines) > 1:
 			clauses = append(clauses, "Messages and timers are handled one by one, in a chosen order")
 		case c.repairedAt > 0 && verbOf(c.Lines[0]) == "pause": // it did not last as long as its line says
@@ -26,16 +26,22 @@ func Describe(changes []*Change) string {
 			lines = append(lines, c.Lines...)
 		}
 	}
-	clauses = append(clauses, Clauses(lines)...)
+	clauses = append(clauses, allClauses(lines)...)
+	for i := range clauses {
+		clauses[i] = phrase.Capital(clauses[i])
+	}
+	return strings.Join(clauses, ". ")
+}
+
+// allClauses is [Clauses] with the actions that begin no chapter.
+func allClauses(lines []string) []string {
+	clauses := Clauses(lines)
 	for _, line := range lines {
 		if len(phrase.Actions([]string{line})) == 0 {
 			clauses = append(clauses, steeringClause(line))
 		}
 	}
-	for i := range clauses {
-		clauses[i] = phrase.Capital(clauses[i])
-	}
-	return strings.Join(clauses, ". ")
+	return clauses
 }
 
 // commandClause describes a command or a load.

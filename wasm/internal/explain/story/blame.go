@@ -112,7 +112,7 @@ func (q *inquiry) remarked() selection {
 func (t *Teller) remarks(q *inquiry) []Step {
 	all := q.all.faults
 	for _, i := range all.indexes() {
-		if q.run.Changes[i].Command != nil { // its own result answers it
+		if c := &q.run.Changes[i]; c.Command != nil || c.At == 0 && !q.run.Lasts(i, 0) { // a reader expects no harm from these
 			all = all.without(i)
 		}
 	}

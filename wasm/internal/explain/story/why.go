@@ -69,7 +69,7 @@ func (t *Teller) generalSteps(key sim.EventID, chapters []Chapter, wrong []Step)
 	}
 	changes := t.inquiry().run.Changes
 	for i := len(changes) - 1; i >= 0 && from == 0; i-- {
-		if c := &changes[i]; !c.Repair && c.At <= t.timeOf(key) {
+		if c := &changes[i]; !c.Repair && c.Command == nil && c.At <= t.timeOf(key) {
 			from = t.eventOf(c)
 			room--
 		}
