@@ -65,48 +65,72 @@ func (o *oracle) sceneOf(a account) moveSet {
 	return 0
 }
 
-// judgeCauses requires that the named faults are enough for the trouble, that each blamed one makes a difference, and that none was
-// repaired long before anything that the card tells. A load is no cause.
+// judgeCauses requires that the named faults are enough for the trouble, and that each blamed one makes a difference.
 func (o *oracle) judgeCauses(card *outcome) (flaws []flaw) {
-	own, a := o.own(), o.accountOf(card)
-	for i, m := range o.moves {
-		if own.harm.worst() < 0 && a.blamed.has(i) && m.Ended != 0 && m.Ended < a.mechanism-o.settle/2 {
-			flaws = flawed(causeOld, "%v ended at %v", m, m.Ended)
-		}
+	a, omitted, needless := o.accountOf(card), o.omitted, o.needless
+	if o.exact {
+		omitted, needless = o.omittedExactly, o.needlessExactly
+	} else {
+		flaws = o.old(a)
 	}
+	troubled := card.Verdict != "good" || o.own().answer.Label != o.with(o.loads).answer.Label
 	if strings.Contains(card.Text, "could not single out") {
 		flaws = append(flaws, flawed(abstention, "%d clicks", len(o.moves))...)
-	} else {
-		flaws = append(flaws, o.omitted(card, a)...)
+	} else if troubled || o.exact {
+		flaws = append(flaws, omitted(a)...)
 	}
-	return append(flaws, o.needless(card, a)...)
-}
-
-// troubled reports whether a card needs a cause. A green one may say how the cluster rode out a fault.
-func (o *oracle) troubled(card *outcome) bool {
-	return card.Verdict != "good" || o.own().answer.Label != o.with(o.loads).answer.Label
-}
-
-func (o *oracle) omitted(card *outcome, a account) []flaw {
-	own, scene := o.own(), o.sceneOf(a)
-	if o.exact {
-		for i, m := range o.moves {
-			if (o.faults &^ a.named &^ scene).has(i) && o.with(o.faults.without(i)).shown != own.shown {
-				return flawed(causeOmitted, "without %v, the card is %q", m, o.with(o.faults.without(i)).shown)
-			}
-		}
-		if len(o.sufficient(a)) == 0 {
-			return flawed(causeOmitted, "with only the named faults, the card is %q", o.with(a.named).shown)
+	for i, m := range o.moves {
+		if troubled && a.blamed.has(i) && needless(a, i) { // without trouble, a step may say how the cluster rode out a fault
+			return append(flaws, flawed(causeNeedless, "the card is the same without %v", m)...)
 		}
 	}
-	enough := func(kept moveSet) bool { return o.hasTrouble(o.with(kept)) }
-	if o.troubled(card) && !slices.ContainsFunc([]moveSet{a.named | scene | o.loads, a.named | o.loads, a.named}, enough) {
-		return flawed(causeOmitted, "with only the named faults, the card is %q, with harm %v", o.with(a.named).shown, o.with(a.named).harm)
+	return flaws
+}
+
+// old finds blame on a fault that was repaired long before anything that the card tells. Harm can have causes of any age.
+func (o *oracle) old(a account) []flaw {
+	for i, m := range o.moves {
+		if o.own().harm.worst() < 0 && a.blamed.has(i) && m.Ended != 0 && m.Ended < a.mechanism-o.settle/2 {
+			return flawed(causeOld, "%v ended at %v", m, m.Ended)
+		}
 	}
 	return nil
 }
 
-// sufficient returns each set that gives the card's label, and has the blamed faults, some of the other named ones, and perhaps the scene.
+// omitted does not ask that a load is named.
+func (o *oracle) omitted(a account) []flaw {
+	enough := func(kept moveSet) bool { return o.hasTrouble(o.with(kept)) }
+	if slices.ContainsFunc([]moveSet{a.named | o.sceneOf(a) | o.loads, a.named | o.loads, a.named}, enough) {
+		return nil
+	}
+	return flawed(causeOmitted, "with only the named faults, the card is %q, with harm %v", o.with(a.named).shown, o.with(a.named).harm)
+}
+
+func (o *oracle) needless(a account, move int) bool {
+	alike := func(among moveSet) bool { return o.looksAlike(o.with(among.without(move))) }
+	return alike(o.faults) && (alike(a.named|o.loads|o.sceneOf(a)) || alike(a.named|o.loads))
+}
+
+// omittedExactly also requires a step for each fault since the scene without which the label changes.
+func (o *oracle) omittedExactly(a account) []flaw {
+	unnamed := o.faults &^ a.named &^ o.sceneOf(a)
+	for i, m := range o.moves {
+		if unnamed.has(i) && o.with(o.faults.without(i)).shown != o.own().shown {
+			return flawed(causeOmitted, "without %v, the card is %q", m, o.with(o.faults.without(i)).shown)
+		}
+	}
+	if len(o.sufficient(a)) == 0 {
+		return flawed(causeOmitted, "with only the named faults, the card is %q", o.with(a.named).shown)
+	}
+	return nil
+}
+
+func (o *oracle) needlessExactly(a account, move int) bool {
+	matters := func(among moveSet) bool { return !o.retells(o.with(among.without(move))) }
+	return !matters(o.faults) && !slices.ContainsFunc(o.sufficient(a), matters)
+}
+
+// sufficient returns each set that gives the card's label, and has the blamed faults, some of the other named ones, and some of the scene.
 func (o *oracle) sufficient(a account) (sets []moveSet) {
 	optional := (a.named | o.sceneOf(a)) &^ a.blamed
 	for some := optional; ; some = (some - 1) & optional {
@@ -117,24 +141,6 @@ func (o *oracle) sufficient(a account) (sets []moveSet) {
 			return sets
 		}
 	}
-}
-
-func (o *oracle) needless(card *outcome, a account) []flaw {
-	if !o.troubled(card) {
-		return nil
-	}
-	named := a.named | o.loads
-	for i, m := range o.moves {
-		if !a.blamed.has(i) {
-			continue
-		}
-		alike := func(among moveSet) bool { return o.looksAlike(o.with(among.without(i))) }
-		differs := func(among moveSet) bool { return !o.retells(o.with(among.without(i))) }
-		if alike(o.faults) && (alike(named|o.sceneOf(a)) || alike(named)) || o.exact && !differs(o.faults) && !slices.ContainsFunc(o.sufficient(a), differs) {
-			return flawed(causeNeedless, "the card is the same without %v", m)
-		}
-	}
-	return nil
 }
 
 // hasTrouble reports whether a replay has the run's trouble: half of its harm, or unserved clients, or else the engine's label.

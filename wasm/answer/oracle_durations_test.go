@@ -16,11 +16,14 @@ func (o *oracle) judgeDurations(card *outcome) []flaw {
 	}
 	statuses := o.run.Head().Snapshot(nil).Past.Statuses()
 	won := statuses.Last(engine.Is("leader"))
+	if !won.Happened() { // the engine has no such status
+		return nil
+	}
 	old := statuses.Before(won).Last(engine.Is("leader"))
 	took := engine.Time(amountOf(card.Counters[i].Value) * float64(engine.Second))
 	began, slack := won.At-took, max(engine.Time(50*engine.Millisecond), took/100) // for rounding, and for messages in flight
 	served := o.lastServed(won.At)
-	if served > began+slack {
+	if served > 0 && served > began+slack {
 		return flawed(wrongDuration, "the failover is said to begin at %v, but a request of %v is served", began, served)
 	}
 	a, quiet := o.accountOf(card), max(old.At, served, o.lastHeard(won.Node, old.Node, began)-slack)
@@ -37,7 +40,11 @@ func (o *oracle) judgeDurations(card *outcome) []flaw {
 }
 
 // lastServed returns when the last request was sent that took time and was acknowledged before a moment.
+// A registry's callers need no leader, so their requests show nothing.
 func (o *oracle) lastServed(before engine.Time) (at engine.Time) {
+	if slices.Contains([]string{"consul", "etcd", "zookeeper"}, o.script.Cluster.Protocol.Name) {
+		return 0
+	}
 	for _, op := range o.own().ops {
 		if op.Succeeded() && op.CallAt < op.ReturnAt && op.ReturnAt < before {
 			at = max(at, op.CallAt)

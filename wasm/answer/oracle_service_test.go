@@ -123,10 +123,12 @@ type neglect struct {
 	unserved []engine.NodeID // most of their requests fail or get no response
 	late     []engine.NodeID // they are served, but have waited far too long at the card
 	silent   []engine.NodeID // their load has stopped since they restarted
-	failing  []engine.NodeID // more than a tenth of their requests fail
+	failing  []engine.NodeID // more than a tenth of their next requests fail
+	erratic  []engine.NodeID // that holds only over a longer time, so either verdict is defensible
 }
 
 func (n neglect) waiting() bool { return len(n.unserved)+len(n.late) > 0 }
+func (n neglect) none() bool    { return !n.waiting() && len(n.failing)+len(n.erratic) == 0 }
 
 // neglectIn compares a replay's clients with those of one that has only its loads.
 func (o *oracle) neglectIn(r *replayed) neglect { return o.neglectAgainst(r, r.variant.kept&o.loads) }
@@ -148,6 +150,8 @@ func (o *oracle) neglectAgainst(r *replayed, kept moveSet) (n neglect) {
 			n.late = append(n.late, id)
 		case id != anyServer && c.soon.worseThan(usual.soon):
 			n.failing = append(n.failing, id)
+		case c.all.worseThan(usual.all) && (id != anyServer || c.all.acked == 0):
+			n.erratic = append(n.erratic, id)
 		}
 	}
 	return n
@@ -163,11 +167,11 @@ func (o *oracle) judgeService(card *outcome) []flaw {
 	switch own := o.own(); {
 	case card.Verdict == "good":
 		return o.judgeGreen()
-	case card.Label == notServed && !o.neglectIn(own).waiting() && !o.neglectAgainst(own, 0).waiting():
+	case card.Label == notServed && o.neglectIn(own).none() && o.neglectAgainst(own, 0).none():
 		return flawed(falseAlarm, "the clients are served: %s", o.futureOf(own))
 	case o.exact && card.Verdict == "degraded" && own.harm.worst() < 0 && o.onlyStopsClients() && o.with(0).answer.Verdict == engine.Good:
 		acked := func(s *service) bool { return s.soon.acked > 0 }
-		if n := o.neglectIn(own); !n.waiting() && len(n.failing) == 0 && slices.ContainsFunc(slices.Collect(maps.Values(o.ahead(own).clients)), acked) {
+		if o.neglectIn(own).none() && slices.ContainsFunc(slices.Collect(maps.Values(o.ahead(own).clients)), acked) {
 			return flawed(falseAlarm, "only clients were stopped, and the others are served: %s", o.futureOf(own))
 		}
 	}
@@ -183,7 +187,7 @@ func (o *oracle) judgeGreen() []flaw {
 	case !serverRuns:
 		return flawed(falseGreen, "no server is running")
 	case n.waiting(), len(n.silent) > 0, o.exact && len(n.failing) > 0:
-		return flawed(falseGreen, "%+v: %s; without the faults: %s", n, o.futureOf(own), o.futureOf(o.with(o.loads)))
+		return flawed(falseGreen, "%s; without the faults, %s", o.futureOf(own), o.futureOf(o.with(o.loads)))
 	}
 	return nil
 }
@@ -193,6 +197,9 @@ func (o *oracle) futureOf(r *replayed) string {
 	clients := o.ahead(r).clients
 	for _, id := range slices.Sorted(maps.Keys(clients)) {
 		c, name := clients[id], id.String()
+		if c.all.sent == 0 && !c.restarted {
+			continue
+		}
 		if id == anyServer {
 			name = "any server"
 		}

@@ -44,15 +44,16 @@ type (
 		Nodes    []struct{ ID string }
 		Stage    stage
 	}
+	step struct {
+		Event int
+		T     int64
+		Text  string
+		Pins  []string
+	}
 	outcome struct {
 		Kind, Verdict, Label, Title, Text string
-		Steps                             []struct {
-			Event int
-			T     int64
-			Text  string
-			Pins  []string
-		}
-		Recover *struct {
+		Steps                             []step
+		Recover                           *struct {
 			Incident int
 			Title    string
 			Lines    []string

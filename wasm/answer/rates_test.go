@@ -16,16 +16,18 @@ import (
 var rated = flag.String("protocols", "raft,paxos,multi-paxos,twophase,threephase,saga,kafka", "the `sandboxes` whose cards are rated, or all")
 
 // The highest rates that the test allows, in cards per thousand.
-var (
-	wrongMax = map[string]int{shortMix.name: 15, longMix.name: 80}
-	kindMax  = map[flawKind]int{falseGreen: 2, falseAlarm: 2, falseFix: 0}
+const (
+	shortWrongMax = 15 // without blame on old faults
+	longWrongMax  = 80 // with it
+	verdictsMax   = 2  // false greens, and false alarms
 )
 
 // A rating counts cards.
 type rating struct {
-	cards, wrong, fixes int
-	unfinished          int // runs that hit a limit, and so have no verdict
-	kinds               map[flawKind]int
+	cards, fixes      int
+	wrong, wrongOrOld int // without and with those that only blame an old fault
+	unfinished        int // runs that hit a limit, and so have no verdict
+	kinds             map[flawKind]int
 }
 
 func (r *rating) add(f *finished) {
@@ -38,6 +40,9 @@ func (r *rating) add(f *finished) {
 		r.fixes++
 	}
 	if slices.ContainsFunc(f.flaws, flaw.wrong) {
+		r.wrongOrOld++
+	}
+	if slices.ContainsFunc(f.flaws, func(f flaw) bool { return f.wrong() && f.kind != causeOld }) {
 		r.wrong++
 	}
 	for _, found := range f.flaws {
@@ -53,20 +58,19 @@ func (r *rating) share(n int) string {
 func TestRatesOfWrongCards(t *testing.T) {
 	newRating := func() *rating { return &rating{kinds: map[flawKind]int{}} }
 	short, long, both := newRating(), newRating(), newRating()
-	for m, r := range []*rating{short, long} {
-		rate(t, []mix{shortMix, longMix}[m], r, both)
-	}
+	rate(t, shortMix, short, both)
+	rate(t, longMix, long, both)
 	t.Log("\n" + ratesTable(short, long, both))
-	for name, r := range map[string]*rating{shortMix.name: short, longMix.name: long} {
-		if 1000*r.wrong > wrongMax[name]*r.cards {
-			t.Errorf("%s of the %s mix are wrong; the target is %d in 1,000", r.share(r.wrong), name, wrongMax[name])
+	limit := func(what string, n int, of *rating, perThousand int) {
+		if 1000*n > perThousand*of.cards {
+			t.Errorf("%s: %s; the target is at most %d in 1,000", what, of.share(n), perThousand)
 		}
 	}
-	for kind, most := range kindMax {
-		if n := both.kinds[kind]; 1000*n > most*both.cards {
-			t.Errorf("%s: %s; the target is %d in 1,000", kind, both.share(n), most)
-		}
-	}
+	limit("wrong after a few faults", short.wrong, short, shortWrongMax)
+	limit("wrong after many faults", long.wrongOrOld, long, longWrongMax)
+	limit("false greens", both.kinds[falseGreen], both, verdictsMax)
+	limit("false alarms", both.kinds[falseAlarm], both, verdictsMax)
+	limit("false fixes", both.kinds[falseFix], both, 0)
 }
 
 // rate adds the cards of a mix to some ratings.
@@ -128,6 +132,7 @@ func ratesTable(columns ...*rating) string {
 	fmt.Fprintf(w, "faults\t1 to %d\t1 to %d\tboth\n", shortMix.faultsMax, longMix.faultsMax)
 	row("cards", func(r *rating) any { return r.cards })
 	row("wrong", func(r *rating) any { return r.share(r.wrong) })
+	row("wrong, counting old faults", func(r *rating) any { return r.share(r.wrongOrOld) })
 	kinds("  ", wrongKinds)
 	kinds("", shortKinds)
 	row("fixes offered", func(r *rating) any { return r.fixes })

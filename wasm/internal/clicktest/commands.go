@@ -1,6 +1,7 @@
 package clicktest
 
 import (
+	"reflect"
 	"slices"
 	"strconv"
 
@@ -21,11 +22,13 @@ func (v *Visit) command() (to engine.NodeID, words string) {
 	fields, _ := engine.Describe(form) // the protocol's own tests refuse a form without a description
 	words = engine.Hyphens(engine.KindOf(form))
 	for _, f := range fields {
-		needed, used := f.Required || f.Arg && !f.Optional, v.usedValues(form, f.Name)
+		value, needed := v.valueFor(f), f.Required || f.Arg && !f.Optional
+		used := v.usedValues(func(in any, other engine.Field) bool {
+			return engine.SameType(in, form) && other.Name == f.Name || value == "" && other.Type == f.Type
+		})
 		if !needed && len(used) == 0 && v.oneIn(2) {
 			continue
 		}
-		value := v.valueFor(f)
 		if len(used) > 0 && (value == "" || !v.oneIn(4)) {
 			value = pick(v, used...)
 		}
@@ -40,17 +43,15 @@ func (v *Visit) command() (to engine.NodeID, words string) {
 	return to, words
 }
 
-// usedValues returns what the latest operations of a kind have in a field, such as the keys that the sandbox's load writes.
-func (v *Visit) usedValues(form any, field string) (values []string) {
+// usedValues returns what the first and the latest operations have in some fields, such as the keys that the sandbox's load writes.
+func (v *Visit) usedValues(fits func(in any, f engine.Field) bool) (values []string) {
 	ops := v.world.Ops()
-	for _, op := range ops[max(0, len(ops)-20):] {
-		if !engine.SameType(op.In, form) {
-			continue
-		}
-		defaults, _ := engine.Describe(form)
+	for _, op := range slices.Concat(ops[:min(3, len(ops))], ops[max(0, len(ops)-10):]) {
 		fields, _ := engine.Describe(op.In)
-		if i := slices.IndexFunc(fields, func(f engine.Field) bool { return f.Name == field }); fields[i].Value != defaults[i].Value {
-			values = append(values, fields[i].Value)
+		for i, f := range fields {
+			if fits(op.In, f) && !engine.IsZero(reflect.ValueOf(op.In).Field(i)) {
+				values = append(values, f.Value)
+			}
 		}
 	}
 	return values

@@ -132,7 +132,7 @@ func (v *Visit) fromMore(ids []engine.NodeID) string {
 	switch v.random.IntN(7) {
 	case 0:
 		to, command := v.command()
-		return "load " + to.String() + " " + command + pick(v, " think=", " every=") + v.while() + v.sometimes(2, "count=5")
+		return "load " + to.String() + " " + command + pick(v, " think=", " every=") + v.while() + v.sometimes(2, pick(v, "count=5", "until="+(v.world.Now()+engine.Time(v.settle())).String()))
 	case 1:
 		nodes := engine.AppendIDs(nil, slices.Sorted(slices.Values(ids[:1+v.random.IntN(len(ids))])), ',')
 		return fmt.Sprintf("fail %s every=exp(%v) for=exp(%s)", nodes, 2*v.settle(), v.while()) +
@@ -141,7 +141,8 @@ func (v *Visit) fromMore(ids []engine.NodeID) string {
 		return fmt.Sprint("choose ", id, " ", v.random.IntN(2), " ", v.random.IntN(3))
 	case 3:
 		decision := pick(v, v.Protocol.Decisions...)
-		return "decide " + pick(v, ids...).String() + " " + decision.Name + " " + pick(v, decision.OptionNames()...)
+		return "decide " + pick(v, ids...).String() + " " + decision.Name + " " + pick(v, decision.OptionNames()...) +
+			v.sometimes(4, fmt.Sprint("about=t", len(v.world.Ops())+1))
 	case 4:
 		s := pick(v, v.Protocol.Sandbox.Settings...)
 		return "set " + pick(v, s.Param+"="+engine.Quote(pick(v, s.Choices...)), pick(v, "loss=10%", "dup=10%", "latency=100ms"))
