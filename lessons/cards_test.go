@@ -47,7 +47,7 @@ func TestEndCardsAgreeWithTheLessons(t *testing.T) {
 		{"membership-and-snapshots/switch-at-once", "main",
 			[]string{"Leaders: 2 with different majorities", "n1 has 2 of 3, and n3 has 3 of 5", "Failover time: 17 ms"}},
 		{"membership-and-snapshots/new-voter", "main", []string{"One write had to wait for 675 ms"}},
-		{"raft-beside-paxos/refused", "main", []string{"Failover time: 40 ms so far", "n5 starts an election in term 2.\nn1 steps down."}},
+		{"raft-beside-paxos/refused", "main", []string{"Failover time: 50 ms so far", "n5 starts an election in term 2.\nn1 sees term 2"}},
 		{"commit-is-a-promise/count-old-terms", "main",
 			[]string{"broken: n1 acknowledged red, but n5 can still overwrite it. 3 of 5 servers have red", "Writes lost: 1 red"}},
 		{"commit-is-a-promise/count-old-terms", "crash", []string{"n5 wins term 5.\nn5's log does not have red"}},

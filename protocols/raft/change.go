@@ -13,6 +13,7 @@ import (
 	"go.etcd.io/etcd/raft/v3/tracker"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/replog"
 )
 
 // change puts a change of members into the log. It is answered when this server applies it. What the library would end the
@@ -115,11 +116,16 @@ func (s *server) applyChange(e *pb.Entry, out *engine.Out) {
 			s.rn.ApplyConfChange(pb.ConfChangeV2{Changes: []pb.ConfChangeSingle{voter(serverID(id))}})
 		}
 	}
+	before := s.raft.tracker().Voters
+	had := cmp.Or(len(before[1]), len(before[0]))
 	s.rn.ApplyConfChange(cc)
 	s.lease.mine.GiveUp(out) // other majorities count from here on
 	s.settle(out)
 	if out.Explains() && e.Index > s.witnessed { // at a restart it has long had its effect
 		out.Note("% applies the configuration change in entry % (%): %.", s.ID, e.Index, changeLabel(&cc), s.members())
+		if voters := s.raft.tracker().Voters; len(voters[1]) == 0 && len(voters[0]) != had {
+			replog.Reconfigured(out, int(e.Index), changeLabel(&cc), len(voters[0]))
+		}
 		if s.raft.lead() == raftID(s.ID) {
 			out.Chapter("The membership changes")
 		}

@@ -76,6 +76,7 @@ func (c *client) ask(to engine.NodeID, out *engine.Out) {
 	c.asked, c.told = to, false
 	c.tries++
 	out.Send(to, ClientRequest{c.session, c.seq, c.op, c.how})
+	request{Client: c.ID, Session: c.session, Seq: c.seq}.remember(c.id, out)
 	out.SetTimer(retry{}, c.Params.Retry)
 }
 

@@ -65,6 +65,7 @@ func (s *server) propose(id engine.OpID, p Propose, out *engine.Out) (asked bool
 		return false
 	}
 	s.pending = append(s.pending, pending{q.Client, q.Session, q.Seq, id})
+	q.remember(id, out)
 	return true
 }
 

@@ -12,8 +12,26 @@ import (
 // replicatedLog describes the engine to the stage and the answer that it shares with the other replicated logs.
 func replicatedLog() *replog.Engine {
 	return &replog.Engine{Words: replog.Raft(), Panel: panelLogs, Log: describeLog, Write: describeWrite, Client: describeClient,
-		Timed:   func(params any) bool { return params.(Params).Timers != timersNone },
-		PreVote: "pre-vote=true", CheckQuorum: "check-quorum=true"}
+		Heartbeat: heartbeatInterval, PreVote: "pre-vote=true", CheckQuorum: "check-quorum=true"}
+}
+
+func heartbeatInterval(params any) engine.Duration {
+	p := params.(Params)
+	if p.Timers == timersNone {
+		return 0
+	}
+	_, ticks := p.timeouts()
+	return engine.Duration(ticks) * p.Tick
+}
+
+// id names a request in every log.
+func (r request) id() string { return engine.Sprint("%.%.%", r.Client, r.Session, r.Seq) }
+
+// remember records that an operation is sent as this request.
+func (r request) remember(op engine.OpID, out *engine.Out) {
+	if out.Explains() {
+		replog.Requested(out, op, r.id())
+	}
 }
 
 func describeLog(n engine.Node) *replog.Log {
@@ -80,6 +98,8 @@ func (s *server) describeEntry(index int) replog.Entry {
 	entry := replog.Entry{Text: entryLabel(e), Epoch: int(e.Term), Committed: e.Index <= s.raft.committed()}
 	if e.Type != pb.EntryNormal {
 		entry.Short = shortChange(entry.Text)
+	} else if q, ok := requestOf(e); ok {
+		entry.Request = q.id()
 	}
 	return entry
 }

@@ -167,7 +167,7 @@ func gets(run *sim.Recording, from, to engine.NodeID, at engine.Moment) bool {
 	}
 	for _, id := range []engine.NodeID{from, to} {
 		n, exists := w.Node(id)
-		if !exists || n.Flags&(sim.FlagCrashed|sim.FlagPaused|sim.FlagManual|sim.FlagRemoved|sim.FlagEnded) != 0 {
+		if !exists || n.Flags&(sim.FlagCrashed|sim.FlagPaused|sim.FlagRemoved|sim.FlagEnded) != 0 || n.Flags&sim.FlagManual != 0 && waits(run, id, at) {
 			return false
 		}
 	}
@@ -178,6 +178,12 @@ func gets(run *sim.Recording, from, to engine.NodeID, at engine.Moment) bool {
 		return h.Kind == "" && (h.From == 0 || h.From == from) && (h.To == 0 || h.To == to)
 	}
 	return !slices.ContainsFunc(w.Links(), stops) && !slices.ContainsFunc(w.Rules(), holds) && w.Settings().Loss.String() != "100%"
+}
+
+// waits reports whether a node that is driven by hand waits for the person without a limit.
+func waits(run *sim.Recording, id engine.NodeID, at engine.Moment) bool {
+	last := run.Head().Snapshot(nil).Past.Actions().Last(func(m engine.Moment) bool { return m.Event <= at.Event && m.Name == "manual" && m.Node == id })
+	return !strings.Contains(last.Text, "patience=")
 }
 
 func silent(run *sim.Recording, c engine.Claim) bool {

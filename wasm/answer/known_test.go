@@ -29,6 +29,9 @@ func TestCardsOfKnownRuns(t *testing.T) {
 			script, run := runText(t, string(text))
 			card := answer.Of(script, run)
 			t.Log("\n" + printed(card))
+			if citing[run.Recording().Head().Protocol().Name] != nil {
+				checkClaims(t, run.Recording())
+			}
 			demands := regexp.MustCompile(`(?m)^# (verdict|says|never|fix): (.+)$`).FindAllStringSubmatch(string(text), -1)
 			if len(demands) == 0 {
 				t.Error("the file demands nothing")

@@ -8,6 +8,9 @@ import (
 	"quorumlab/protocols/internal/cause"
 )
 
+// stepsMax is how many steps an answer may have.
+const stepsMax = 4
+
 // Answer is the engine's [engine.Protocol.Answer]: who leads, how the last leader was replaced, and what became of the writes at stake.
 func (e *Engine) Answer(a *engine.Answer) {
 	s := e.assess(a)
@@ -18,7 +21,7 @@ func (e *Engine) Answer(a *engine.Answer) {
 		return
 	case len(a.Lost)+len(a.Duplicated)+len(a.Stale)+len(a.Violations) > 0:
 		s.explainHarm()
-	case s.net.unknown || len(s.servers) == 0:
+	case len(s.servers) == 0:
 	case len(s.flaps()) > 0:
 		s.explainFlapping()
 	case s.active == nil:
@@ -30,7 +33,7 @@ func (e *Engine) Answer(a *engine.Answer) {
 	}
 	s.explainHalt()
 	for _, m := range a.Members {
-		if m.Outside && !cause.Runs(&a.Snapshot, m.ID) && a.History.Totals(m.ID).Sent > 0 && a.Title != "" {
+		if m.Outside && !s.runs(m.ID) && a.History.Totals(m.ID).Sent > 0 && a.Title != "" {
 			a.Explain("The client % is stopped, and sends no requests.", m.ID)
 		}
 	}
@@ -42,7 +45,7 @@ func (e *Engine) Answer(a *engine.Answer) {
 func (s *situation) countAll() {
 	leaders := s.Count("Leaders", "%", len(s.leaders)).When(s.active == nil, engine.Degraded)
 	switch {
-	case s.net.unknown || len(s.leaders) == 0:
+	case len(s.leaders) == 0:
 	case s.active == nil && len(s.leaders) > 1:
 		leaders.Noting("none has a majority")
 	case s.active == nil && s.leaders[0].Paused:
@@ -66,12 +69,12 @@ func (s *situation) countAll() {
 	}
 
 	switch f := s.failover; {
-	case !f.cause.Happened() || !f.won.Happened() && s.undisputed():
+	case !f.start.Happened() || !f.won.Happened() && s.undisputed():
 		s.Count("Failover time", "–")
 	case f.won.Happened():
-		s.Count("Failover time", "%", f.won.At-f.cause.At)
+		s.Count("Failover time", "%", f.took())
 	default:
-		s.CountSince("Failover time", f.cause).Noting("so far").When(true, engine.Degraded)
+		s.CountSince("Failover time", f.start).Noting("so far").When(true, engine.Degraded)
 	}
 
 	noun := "Writes "
@@ -79,7 +82,7 @@ func (s *situation) countAll() {
 		noun = "Values "
 	}
 	writes := s.Count(noun+s.Committed, "%", s.committed).Noting("of %", s.writes).When(s.blocked.ID != 0, engine.Degraded)
-	if at := s.stuckAt(); at != nil && !s.committedElsewhere() {
+	if at := s.stuckAt(); at != nil && s.committedAt(s.blocked.ID) == 0 {
 		writes.Noting("of %; % is stuck at %", s.writes, s.Write(s.blocked.In), at.ID)
 	}
 	s.CountLost(noun + "lost")
@@ -107,33 +110,34 @@ func (s *situation) becauseElected() {
 }
 
 // becauseNow adds a step about the present.
-func (s *situation) becauseNow(pin engine.End, format string, args ...any) {
-	s.Because(s.Past.Present(), pin, format, args...)
+func (s *situation) becauseNow(pin engine.End, format string, args ...any) engine.Statement {
+	return s.Because(s.Past.Present(), pin, format, args...)
 }
 
 // becauseCalled adds a step at an operation's call.
-func (s *situation) becauseCalled(op engine.Op, format string, args ...any) {
-	s.Because(s.Past.Called(op.ID), "", format, args...)
+func (s *situation) becauseCalled(op engine.Op, format string, args ...any) engine.Statement {
+	return s.Because(s.Past.Called(op.ID), "", format, args...)
 }
 
 // becauseCommitted adds the first write that the active leader has committed since a moment, and reports whether there is one.
 func (s *situation) becauseCommitted(since engine.Moment) bool {
 	known := s.committedBefore(s.elected) // a new leader may have to commit that again
-	commit := s.commitSince(since, func(m engine.Moment) bool { return m.Text != NoOp && int(m.N) > known })
+	commit := s.commitSince(since, func(m engine.Moment) bool { return m.Text != NoOp && m.N > known.N })
 	s.becauseOfCommit(commit)
 	return commit.Happened()
 }
 
 func (s *situation) becauseOfCommit(commit engine.Moment) {
-	s.Because(commit, logOf(commit.Node), "A majority has % % %, so it is %", commit.Text, s.At, commit.N, s.Committed)
+	s.Because(commit, logOf(commit.Node), "A majority has % % %, so it is %", commit.Text, s.At, commit.N, s.Committed).
+		Citing(claimCommit(commit))
 }
 
-// explainHalt mentions the last halt, unless a step has. The page's step for the restart would otherwise suggest that the server was back.
+// explainHalt mentions the last halt of a server that is down, unless a step has. The page's step for the restart would otherwise suggest that the server was back.
 func (s *situation) explainHalt() {
-	halt := s.Past.Remembered(topicHalt).Last(nil)
+	halt := s.Past.Remembered(topicHalt).Last(func(m engine.Moment) bool { return s.Member(m.Node).Down })
 	told := slices.ContainsFunc(s.Why, func(r engine.Reason) bool { return r.Moment.Event == halt.Event })
 	if halt.Happened() && !told && s.Title != "" {
-		s.Explain("% halted at %, after restarting without entries that it had acknowledged.", halt.Node, halt.At)
+		s.Explain("% halted at %, after restarting without entries that it had stored.", halt.Node, halt.At)
 	}
 }
 
@@ -142,5 +146,5 @@ func (s *situation) becauseHalted() {
 	m := s.Past.Remembered(topicHalt).Last(func(m engine.Moment) bool {
 		return s.Member(m.Node).Down && !cause.Outage(s.Past.Actions(), m.Node).Happened()
 	})
-	s.Because(m, "", "% has restarted without entries that it had acknowledged, so it halts", m.Node)
+	s.Because(m, "", "% has restarted without entries that it had stored, so it halts", m.Node)
 }

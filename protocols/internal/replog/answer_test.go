@@ -84,7 +84,7 @@ func TestAFailoverBeginsWithTheCrashAndNotWithACutOffCandidate(t *testing.T) {
 func TestACommandedElectionIsNotATimeout(t *testing.T) {
 	rec := stagetest.Sandbox(t, &raftsmall.Protocol, "")
 	act(t, rec, engine.Second, "crash n1", "command n2 campaign")
-	if why := stagetest.Answer(rec).Why; why[0].Text != "n2 campaigns in term 2" {
+	if why := stagetest.Answer(rec).Why; why[1].Text != "n2 campaigns in term 2" {
 		t.Errorf("the steps are %+v", why)
 	}
 }

@@ -8,105 +8,138 @@ import (
 	"quorumlab/protocols/internal/cause"
 )
 
-// A failover leads from the loss of a leader to the election of the next.
+// A failover leads from the loss of a leader to the election of the next. Title, counter and steps all measure it from start to won.
+//
+// It starts at the first action after the old leader sent the last message that the winner handled. If a majority went on hearing the
+// old leader for longer, or there is no winner yet, the majority's last message counts. Where no action follows that message, or the
+// old leader was deposed while it was still heard, it starts at the event that deposed it.
 type failover struct {
-	old   engine.Moment // the old leader's election
-	cause engine.Moment // the action that took its majority away, the moment it stepped down, or the first candidacy
-	won   engine.Moment // not yet happened while there is no new leader
+	old, won engine.Moment // the two elections; won has not happened while there is no new leader
+	start    engine.Moment
+	byAction bool // start is an action
+
+	down    engine.Moment // the old leader's first other status, which may come after won
+	deposed engine.Moment // that, or if it is earlier, the status with which too many servers had left its epoch
+	rival   engine.Moment // the candidacy whose epoch deposed it, if any did
 }
 
-func (f failover) byFault() bool { return engine.IsFault(f.cause) }
+func (f failover) took() engine.Duration { return cause.Between(f.start, f.won) }
 
-// findFailover finds out why the leader that was elected at old has been replaced, or needs to be.
+// findFailover describes how the leader that was elected at old has been replaced, or why it needs to be.
 func (s *situation) findFailover(old, won engine.Moment) failover {
 	if !old.Happened() {
 		return failover{}
 	}
-	until := won
-	if !won.Happened() {
-		until = engine.Moment{Event: s.Past.Present().Event + 1, At: s.Now}
+	f := failover{old: old, won: won}
+	f.down = s.Past.Statuses().From(after(old)).First(at(old.Node))
+	until := after(cmp.Or(won, s.Past.Present()))
+	f.deposed = cmp.Or(s.deposal(old, until), won)
+	f.rival = s.candidacyBehind(f.deposed, old)
+
+	end := cmp.Or(f.deposed, until)
+	click := s.clickAfter(s.lastHeard(f, end))
+	recent := 2 * cmp.Or(s.heartbeat, patience/2)
+	stillHeard := f.down.N > old.N && (cause.Between(click, f.down) < recent || s.heartbeat == 0 && f.down.Event < until.Event)
+	switch {
+	case click.Happened() && click.Event < end.Event && !stillHeard:
+		f.start, f.byAction = click, true
+	case f.rival.Event > old.Event && cause.Between(f.rival, f.deposed) < recent:
+		f.start = f.rival
+	default:
+		f.start = f.deposed
 	}
-	between := s.Past.Statuses().From(old).Before(until)
-	start := between.First(func(m engine.Moment) bool { return m.Node == old.Node && m.Name != "leader" })
-	candidacy := between.First(func(m engine.Moment) bool {
-		return isCandidacy(m) && (!won.Happened() || m.Node == won.Node && m.N == won.N)
-	})
-	if !start.Happened() && !won.Happened() { // a cut-off server's candidacy does not depose a leader
-		if lost := s.lossOfMajority(old, until, between); lost.Happened() {
-			return failover{old: old, cause: lost}
+	return f
+}
+
+// configured returns a server whose configuration says what a majority is, preferably a certain one. It returns nil if none has any.
+func (s *situation) configured(preferred engine.NodeID) (found *server) {
+	for _, x := range s.servers {
+		if x.count(nil).Text != "" && x.countsVote(x.ID) && (found == nil || x.ID == preferred) {
+			found = x
 		}
 	}
-	if !start.Happened() || candidacy.Happened() && won.Happened() && candidacy.Event < start.Event {
-		start = candidacy
-	}
-	if !start.Happened() {
-		start = until
-	}
-	if lost := s.lossOfMajority(old, start, between); lost.Happened() {
-		start = lost
-	} else if start.Event == until.Event && !won.Happened() {
-		return failover{old: old}
-	}
-	return failover{old, start, won}
+	return found
 }
 
-// heartbeatGap is how long after a repair a follower may still time out because of the fault, before the next heartbeat reaches it.
-const heartbeatGap = 150 * engine.Millisecond
-
-// lossOfMajority returns the action since which an elected leader had no majority, at the latest at the moment until. A loss that was
-// repaired counts only if the leader had crashed, or the repair came too late to prevent a candidacy.
-func (s *situation) lossOfMajority(elected, until engine.Moment, statuses engine.Moments) (lost engine.Moment) {
-	leader := s.server(elected.Node)
-	s.replay(func(net *network, m engine.Moment) {
-		if m.Event < elected.Event || m.Event >= until.Event {
-			return
+// deposal returns the status, before a moment, with which a leader stepped down or its epoch lost the majority.
+func (s *situation) deposal(elected, until engine.Moment) engine.Moment {
+	config := s.configured(elected.Node)
+	var ahead []engine.NodeID
+	stayed := func(id engine.NodeID) bool { return !slices.Contains(ahead, id) }
+	for _, m := range s.Past.Statuses().Before(until) {
+		later := m.Event > elected.Event
+		switch i := slices.Index(ahead, m.Node); {
+		case later && m.Node == elected.Node:
+			return m
+		case i >= 0 && m.N <= elected.N: // it has lost its disk
+			ahead = slices.Delete(ahead, i, i+1)
+		case i < 0 && m.N > elected.N:
+			if ahead = append(ahead, m.Node); later && config != nil && !config.Count(stayed).Majority {
+				return m
+			}
 		}
-		has := !net.stopped[elected.Node] && (leader == nil || net.givesMajority(leader))
-		crashed := lost.Node == elected.Node && engine.Is("crash", "lose")(lost)
-		candidacy := statuses.From(lost).First(isCandidacy)
-		late := candidacy.Happened() && cause.Between(m, candidacy) < heartbeatGap
-		if !has && !lost.Happened() {
-			lost = m
-		} else if has && !crashed && !late {
-			lost = engine.Moment{}
+	}
+	return engine.Moment{}
+}
+
+// lastHeard returns the old leader's last message before a moment, as [failover] defines it.
+func (s *situation) lastHeard(f failover, before engine.Moment) engine.Moment {
+	last := engine.Moment{N: max(f.old.Event, s.Past.Heard(f.won.Node, f.old.Node, before).N)}
+	config := s.configured(f.old.Node)
+	sent := func(id engine.NodeID) int64 { return s.Past.Heard(id, f.old.Node, before).N }
+	for _, x := range s.servers {
+		event := sent(x.ID)
+		heardSince := func(id engine.NodeID) bool { return id == f.old.Node || sent(id) >= event }
+		if event > last.N && config != nil && config.Count(heardSince).Majority {
+			last.N = event
 		}
-	})
-	return lost
-}
-
-// deposer returns the last leader's stepping down, and the candidacy whose epoch caused it.
-func (s *situation) deposer() (rival, down engine.Moment) {
-	old, statuses := s.failover.old, s.Past.Statuses()
-	down = statuses.From(old).First(func(m engine.Moment) bool { return m.Node == old.Node && m.Name != "leader" })
-	if down.N <= old.N {
-		return engine.Moment{}, down
 	}
-	inEpoch := func(m engine.Moment) bool { return isCandidacy(m) && m.N == down.N }
-	heard := func(m engine.Moment) bool { return inEpoch(m) && !(s.silenced(m.Node, m) && s.silenced(m.Node, down)) }
-	candidacies := statuses.Before(down)
-	return cmp.Or(candidacies.First(heard), candidacies.First(inEpoch)), down
+	return last
 }
 
-// silenced reports whether a server can send to no other at a moment. It need not hear them to depose a leader.
-func (s *situation) silenced(id engine.NodeID, at engine.Moment) bool {
-	net := newNetwork(s.IDs)
-	for _, m := range s.Past.Actions().Before(at) {
-		net.apply(m)
-	}
-	return !slices.ContainsFunc(s.servers, func(x *server) bool { return x.ID != id && !net.cut[[2]engine.NodeID{id, x.ID}] })
-}
-
-// instigator returns a lost candidacy whose term reached the last leader's deposer while that still followed the leader, if there is one.
-// Only consecutive terms show this; ballots skip numbers.
-func (s *situation) instigator() engine.Moment {
-	old := s.failover.old
-	rival, _ := s.deposer()
-	if s.Reproposes || !rival.Happened() || s.failover.byFault() || s.campaignedOnCommand(old) {
+// candidacyBehind returns the candidacy whose epoch a server has at a status, if that is later than a leader's. Of several, it is the
+// one whose candidate the server has just heard, or else the first that any server has heard.
+func (s *situation) candidacyBehind(status, elected engine.Moment) engine.Moment {
+	if status.N <= elected.N {
 		return engine.Moment{}
 	}
-	statuses := s.Past.Statuses().From(old).Before(rival)
-	if statuses.First(func(m engine.Moment) bool { return m.Node == rival.Node && m.Name == "candidate" }).Happened() {
-		return engine.Moment{}
+	candidacies, end := s.Past.Statuses().Before(after(status)), after(status)
+	inEpoch := func(m engine.Moment) bool { return m.N == status.N && raisesEpoch(m) }
+	direct := func(m engine.Moment) bool {
+		return inEpoch(m) && (m.Event == status.Event || s.Past.Heard(status.Node, m.Node, end).Event == status.Event)
 	}
-	return statuses.First(func(m engine.Moment) bool { return m.Name == "candidate" && m.N == rival.N-1 && m.N > old.N })
+	heard := func(m engine.Moment) bool {
+		return inEpoch(m) && slices.ContainsFunc(s.servers, func(x *server) bool { return s.Past.Heard(x.ID, m.Node, end).N >= m.Event })
+	}
+	return cmp.Or(candidacies.First(direct), candidacies.First(heard), candidacies.First(inEpoch))
+}
+
+// becauseBegan adds the start of the failover.
+func (s *situation) becauseBegan() {
+	switch f, m := s.failover, s.failover.start; {
+	case f.byAction:
+		s.BecauseOf(m)
+	case isCandidacy(m) && m.Node != f.old.Node:
+		s.becauseCandidacy(m)
+	case m.Event == f.down.Event:
+		s.becauseSteppedDown()
+	default:
+		s.Because(m, "", "% moves on to % %, which leaves % without a majority", m.Node, s.Epoch, m.N, f.old.Node)
+	}
+}
+
+func (s *situation) becauseSteppedDown() {
+	if down := s.failover.down; down.N > s.failover.old.N && !isCandidacy(down) {
+		s.Because(down, "", "% sees % % and steps down", down.Node, s.Epoch, down.N)
+	} else {
+		s.Because(down, "", "% steps down", down.Node)
+	}
+}
+
+func (s *situation) becauseCandidacy(m engine.Moment) {
+	if raisesEpoch(m) {
+		s.Because(m, "", "% starts an election in % %", m.Node, s.Epoch, m.N)
+	} else {
+		s.Because(m, "", "% starts a pre-vote", m.Node)
+	}
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/internal/cause"
 )
 
 // explainOutage says why no leader can commit.
@@ -14,63 +13,97 @@ func (s *situation) explainOutage() {
 	switch l := s.stale(); {
 	case best == nil:
 		s.Conclude(engine.Degraded, "Unavailable", "No server is running")
-		if slices.ContainsFunc(s.servers, (*server).running) {
+		if slices.ContainsFunc(s.servers, func(x *server) bool { return s.runs(x.ID) }) {
 			s.Conclude(engine.Degraded, "Unavailable", "No server that belongs to the cluster is running")
 		}
-		s.Explain("No new % is % until a majority is back.", s.item(), s.Committed)
-		s.becauseElected()
+		s.Explain("The cluster can't % until a majority is back.", s.Commit)
+		s.becauseWaiting()
+		s.becauseOutage()
 		s.becauseNow(logOf(s.servers[0].ID), "No member can respond")
 	case !tally.Majority:
 		s.explainMinority(best, tally)
 	case l != nil && s.preventsElection(l):
 		s.explainDeafLeader(l)
+	case l != nil && s.heartbeat == 0 && l.Epoch == s.elected.N && s.undisputed() && s.awaited(l) > 0: // no timer will replace it
+		s.explainStalled(l)
+		s.Explain("% reaches only % servers.", l.ID, l.count(s.reachable(l)).Text).Citing(s.contacts(l)...)
 	default:
 		s.explainElection(best, tally)
 	}
 }
 
-// bestConnected returns a running server that reaches a majority, or else the one that reaches the most servers, and their count. It
-// returns nil if no running server knows a configuration.
+// bestConnected returns a running voter that reaches a majority, or else the one that reaches the most servers, and their count. It
+// returns nil if no voter runs.
 func (s *situation) bestConnected() (best *server, tally Tally) {
 	most := 0
 	for _, x := range s.servers {
 		ids := s.reachable(x)
 		count := x.count(ids)
-		if count.Text != "" && !tally.Majority && (count.Majority || len(ids) > most) {
+		if x.countsVote(x.ID) && !tally.Majority && (count.Majority || len(ids) > most) {
 			best, tally, most = x, count, len(ids)
 		}
 	}
 	return best, tally
 }
 
+// becauseOutage adds the loss of the last leader, unless another step comes before the present.
+func (s *situation) becauseOutage() {
+	switch {
+	case len(s.Why) > 0:
+	case s.failover.start.Happened():
+		s.becauseBegan()
+	default:
+		s.becauseElected()
+	}
+}
+
 func (s *situation) explainMinority(best *server, tally Tally) {
-	s.Conclude(engine.Degraded, "No majority", "No server can take over: at most % can communicate", tally.Text)
-	s.Explain("A majority takes %, so no new % is %. Nothing that was % is lost.", tally.Need, s.item(), s.Committed, s.Committed)
+	s.Conclude(engine.Degraded, "No majority", "No server can take over: at most % can communicate", tally.Text).Citing(s.contacts(best)...)
+	s.Explain("A majority takes %, so the cluster can't %.", tally.Need, s.Commit)
 	switch l := s.stale(); {
 	case l == nil:
 	case l.Epoch < s.elected.N: // its successor's fate is what stopped the cluster
-		s.Explain("% has not heard that % replaced it.", l.ID, s.elected.Node)
-		s.becauseElected()
+		s.explainUnaware(l)
 	default:
 		best, tally = l, l.count(s.reachable(l))
-		s.Conclude(engine.Degraded, "No majority", "% still acts as leader, but reaches only % servers", l.ID, tally.Text)
+		s.Conclude(engine.Degraded, "No majority", "% still acts as leader, but reaches only % servers", l.ID, tally.Text).
+			Citing(s.contacts(l)...)
 	}
+	s.becauseReconfigured(best)
 	s.becauseHalted()
-	since, _ := s.lastGap()
-	candidacy := s.Past.Statuses().From(s.elected).From(since).First(isCandidacy)
-	s.Because(candidacy, "", "% starts an election, but needs % %", candidacy.Node, tally.Need, s.Votes)
 	s.becauseWaiting()
-	if len(s.Why) == 0 {
-		s.becauseElected()
+	since := latest(s.elected, s.failover.start, s.Past.Actions().Last(nil))
+	if m := s.Past.Statuses().From(since).First(isCandidacy); len(s.Why) < stepsMax-1 && s.server(m.Node) != nil {
+		s.Because(m, "", "% campaigns, but needs % %", m.Node, s.server(m.Node).count(nil).Need, s.Votes)
 	}
-	s.becauseNow(engine.At(best.ID), "% reaches % servers, counting itself, and needs %", best.ID, tally.Text, tally.Need)
+	s.becauseOutage()
+	s.becauseNow(engine.At(best.ID), "% reaches % servers, counting itself, and needs %", best.ID, tally.Text, tally.Need).
+		Citing(s.contacts(best)...)
+}
+
+// explainUnaware says that a replaced leader does not know it.
+func (s *situation) explainUnaware(l *server) {
+	if claim := s.silence(l.ID, s.elected.Node, s.Past.Present()); claim.Since.Event < s.elected.Event {
+		s.Explain("% has not heard that % replaced it, so it still acts as leader.", l.ID, s.elected.Node).Citing(claim)
+	} else {
+		s.Explain("% still acts as leader of % %.", l.ID, s.Epoch, l.Epoch)
+	}
+}
+
+// becauseReconfigured adds the last membership change that a server has applied.
+func (s *situation) becauseReconfigured(x *server) {
+	changes := s.Past.Remembered(topicVoters)
+	index := changes.Last(at(x.ID)).N
+	m := changes.First(func(m engine.Moment) bool { return m.N == index })
+	voters, change := cutNumber(m.Text)
+	s.Because(m, logOf(m.Node), "% applies “%”, so a majority is now % of %", m.Node, change, voters/2+1, voters)
 }
 
 // preventsElection reports whether a leader's heartbeats reach every server that could win an election.
 func (s *situation) preventsElection(leader *server) bool {
-	return s.Timed(s.Params) && !slices.ContainsFunc(s.servers, func(x *server) bool {
-		follows := !s.net.cut[[2]engine.NodeID{leader.ID, x.ID}] && x.Epoch <= leader.Epoch
-		return !follows && s.reachesMajority(x)
+	return s.heartbeat > 0 && !slices.ContainsFunc(s.servers, func(x *server) bool {
+		follows := s.Links.Passes(leader.ID, x.ID) && !s.silent(leader, x) && x.Epoch <= leader.Epoch
+		return !follows && x.countsVote(x.ID) && s.reachesMajority(x)
 	})
 }
 
@@ -78,68 +111,74 @@ func (s *situation) preventsElection(leader *server) bool {
 func (s *situation) explainDeafLeader(leader *server) {
 	tally := leader.count(s.supporters(leader))
 	s.Conclude(engine.Degraded, "Deaf leader", "% can't %, but its heartbeats prevent an election", leader.ID, s.Commit)
-	s.Explain("Only % servers, counting itself, can acknowledge its entries, and it needs %.", tally.Text, tally.Need)
+	s.Explain("Only % servers, counting itself, can acknowledge its entries, and it needs %.", tally.Text, tally.Need).
+		Citing(s.contacts(leader)...)
 	if s.explainStranded(leader) {
 		s.Label = "Stuck leader"
 	} else if s.CheckQuorum != "" {
 		s.Fixes = []string{s.CheckQuorum}
 	}
-	s.becauseElected()
 	s.becauseWaiting()
+	if len(s.Why) == 0 {
+		s.becauseElected()
+	}
 	s.becauseNow(engine.At(leader.ID), "Every server that could win an election still gets %'s heartbeats, and doesn't time out",
 		leader.ID)
 }
 
 // explainStranded names the running servers that a leader can't bring up to date, and reports whether there are any.
 func (s *situation) explainStranded(leader *server) bool {
-	ids := s.where(func(x *server) bool { return x.running() && leader.strands(x) })
+	ids := s.where(func(x *server) bool { return s.runs(x.ID) && leader.strands(x) })
 	if len(ids) > 0 {
-		s.Explain("% lost entries after acknowledging them, and % doesn't send those again.", list(ids), leader.ID)
+		s.Explain("% lost entries after acknowledging them, and % still counts them as replicated.", list(ids), leader.ID)
 	}
 	return len(ids) > 0
 }
 
 // explainElection explains a majority that has no leader.
 func (s *situation) explainElection(best *server, tally Tally) {
-	_, restored := s.lastGap()
-	candidacies := s.Past.Statuses().From(s.elected).From(s.failover.cause).From(restored)
+	f := s.failover
+	candidacies := s.Past.Statuses().From(s.elected).From(f.start)
 	first, last := candidacies.First(isCandidacy), candidacies.Last(isCandidacy)
 	s.Conclude(engine.Degraded, "No leader", "A majority is running, but has not elected a leader yet")
 	if l := s.stale(); l != nil && !s.reachesMajority(l) {
-		s.Explain("% still acts as leader, but reaches only % servers.", l.ID, l.count(s.reachable(l)).Text)
+		s.Explain("% still acts as leader, but reaches only % servers.", l.ID, l.count(s.reachable(l)).Text).Citing(s.contacts(l)...)
 	}
 	if able := s.where(s.reachesMajority); len(able) == 1 {
-		s.Explain("Only % reaches a majority.", able[0])
+		s.Explain("Only % reaches a majority.", able[0]).Citing(s.contacts(best)...)
 	}
-	if last.N > first.N+1 {
-		s.Explain("The candidates have gone from % % to % without a winner.", s.Epoch, first.N, last.N)
+	if from, to := candidacies.First(raisesEpoch), candidacies.Last(raisesEpoch); to.N > from.N+1 {
+		s.Explain("The candidates have gone from % % to % without a winner.", s.Epoch, from.N, to.N)
 	}
-	s.Explain("No new % is % until a candidate has % %.", s.item(), s.Committed, tally.Need, s.Votes)
-	if rival, down := s.deposer(); rival.Happened() && down.Happened() && !s.failover.byFault() {
-		s.Because(rival, "", "% starts an election in % %", rival.Node, s.Epoch, rival.N)
-		s.Because(down, "", "% steps down", down.Node)
+	s.Explain("The cluster can't % until a candidate has % %.", s.Commit, tally.Need, s.Votes)
+	if f.start.Happened() {
+		s.becauseBegan()
+	}
+	if !f.byAction && f.rival.Happened() {
 		s.offerPreVote()
-	} else {
-		s.Because(first, "", "% starts an election", first.Node)
 	}
-	if last.Event != first.Event {
+	if first.Event == f.start.Event && f.down.N == first.N {
+		s.becauseSteppedDown()
+	} else if first.Event != f.start.Event {
+		s.becauseCandidacy(first)
+	}
+	if last.Event != first.Event && raisesEpoch(last) {
 		s.Because(last, "", "No candidate has won, so % tries % %", last.Node, s.Epoch, last.N)
 	}
-	s.becauseNow(engine.At(best.ID), "No server has the % of a majority yet", s.Votes)
+	s.becauseOutage()
+	s.becauseNow(engine.At(best.ID), "No candidate has the % of a majority yet", s.Votes)
 }
 
-// flaps returns the recent elections of a cluster in which each leader is soon deposed, or nil. They are those since the link between
-// the last two leaders was cut, or else since the last fault or repair.
+// flaps returns the elections since the last action if each leader is soon deposed, or else nil. That takes three elections, or two
+// of servers that both reach a majority but not each other.
 func (s *situation) flaps() (won engine.Moments) {
-	actions, least := s.Past.Actions(), 3
-	since := actions.Last(func(m engine.Moment) bool { return engine.IsFault(m) || engine.IsRepair(m) })
-	previous := s.Past.Statuses().Before(s.elected).Last(engine.Is("leader"))
-	a, b := s.server(previous.Node), s.server(s.elected.Node)
-	if b == nil || !s.reachesMajority(b) || s.Since(s.elected) >= patience {
+	since, least := s.Past.Actions().Last(nil), 3
+	a, b := s.server(s.Past.Statuses().Before(s.elected).Last(engine.Is("leader")).Node), s.server(s.elected.Node)
+	if b == nil || s.Since(s.elected) >= patience || !s.reachesMajority(b) {
 		return nil
 	}
-	if cut := cause.Cut(actions, previous.Node, b.ID); cut.Happened() && a != nil && s.reachesMajority(a) {
-		since, least = cut, 2
+	if a != nil && !s.inContact(a, b) && s.reachesMajority(a) {
+		least = 2
 	}
 	for _, m := range s.Past.Statuses().From(since) {
 		if m.Name == "leader" {
@@ -156,10 +195,12 @@ func (s *situation) explainFlapping() {
 	elections := s.flaps()
 	before := elections[len(elections)-2]
 	s.Conclude(engine.Degraded, "Unstable", "No leader lasts: there have been % elections in %", len(elections), s.Since(elections[0]))
-	s.Explain("Each election is safe, but no % is % during one.", s.item(), s.Committed)
+	s.Explain("Each election is safe, but it can hold up a new %.", s.item())
 	s.Because(before, "", "% wins % %", before.Node, s.Epoch, before.N)
-	candidacy := s.Past.Statuses().From(before).First(isCandidacy)
-	s.Because(candidacy, "", "% hears no heartbeat in time, and starts another election", candidacy.Node)
+	candidacy := s.Past.Statuses().From(before).Before(s.elected).Last(func(m engine.Moment) bool {
+		return m.Node == s.elected.Node && raisesEpoch(m)
+	})
+	s.Because(candidacy, "", "% times out, and starts another election", candidacy.Node)
 	s.becauseElected()
 	s.offerPreVote()
 }
@@ -177,26 +218,38 @@ func (s *situation) request() string { return cmp.Or(s.Write(s.blocked.In), "a r
 // becauseWaiting adds the call of the blocked operation, if there is one.
 func (s *situation) becauseWaiting() {
 	if s.blocked.ID != 0 {
-		s.becauseCalled(s.blocked, "% issues %, which is not acknowledged", s.blocked.Client, s.request())
+		s.becauseCalled(s.blocked, "% issues %, which is not acknowledged", s.blocked.Client, s.request()).
+			Citing(claimAcknowledged(s.blocked.ID, s.Past.Present()).Not())
 	}
 }
 
 // explainBlocked explains an operation that waits although a leader has a majority.
 func (s *situation) explainBlocked() {
 	op, leader, text := s.blocked, s.active, s.request()
-	s.becauseElected()
-	if at := s.stuckAt(); at != nil {
-		s.explainStuck(at)
+	stale := s.stuckAt()
+	if stale != nil || s.elected.Event > op.Call {
+		s.becauseElected()
+	}
+	if stale != nil {
+		s.explainStuck(stale)
 		return
 	}
+	now := s.Past.Present()
 	if s.reaches(op) {
-		s.Conclude(engine.Degraded, "Waiting", "% leads, but % has had no response to % for %", leader.ID, op.Client, text,
-			s.Since(s.Past.Called(op.ID)))
-		if own := s.server(op.Client); own != nil && own.find(text) > 0 && leader.find(text) == 0 {
-			s.Explain("% is in %'s log, but not in the leader's. It stays there until a new entry overwrites it.", text, own.ID)
-		}
+		s.Conclude(engine.Degraded, "Waiting", "% leads, but % has waited % for % to be acknowledged", leader.ID, op.Client,
+			s.Since(s.Past.Called(op.ID)), text).Citing(claimAcknowledged(op.ID, now).Not())
 	} else {
-		s.Conclude(engine.Degraded, "Cut off", "% leads with a majority, but % can't reach it", leader.ID, op.Client)
+		s.Conclude(engine.Degraded, "Cut off", "% leads with a majority, but % can't reach it", leader.ID, op.Client).
+			Citing(engine.Claim{Kind: engine.ClaimsUnreachable, Node: op.Client, Peer: leader.ID, At: now})
+	}
+	switch index, own := s.committedAt(op.ID), s.server(op.Client); {
+	case index > 0:
+		s.Explain("% is % % %, but % has not learned that.", text, s.Committed, s.At, index, op.Client).Citing(s.claimCommitted(op.ID, index))
+	case s.indexOf(leader, op.ID) > 0:
+		s.Explain("% has % % %, and waits for a majority to acknowledge it.", leader.ID, text, s.At, s.indexOf(leader, op.ID))
+	case own != nil && s.indexOf(own, op.ID) > 0:
+		s.Explain("% is in %'s log, but not in the leader's. It stays there until a new entry overwrites it.", text, own.ID)
+	case !s.reaches(op):
 		s.Explain("Its request needs the leader, so % is not served.", op.Client)
 	}
 	s.becauseWaiting()
@@ -204,21 +257,25 @@ func (s *situation) explainBlocked() {
 }
 
 // explainStuck explains a write that waits at a replaced leader.
-func (s *situation) explainStuck(at *server) {
-	leader, text, tally := s.active, s.request(), at.count(s.supporters(at))
-	s.Explain("% has not heard of % %, so it still acts as leader.", at.ID, s.Epoch, leader.Epoch)
-	s.Explain("But it reaches only % servers, counting itself, and needs %, so it can't acknowledge %.", tally.Text, tally.Need, text)
-	if s.committedElsewhere() {
-		index := leader.find(text)
-		s.Conclude(engine.Degraded, "Unacknowledged", "% is %, but % has not learned that", text, s.Committed, at.ID)
-		commit := s.commitSince(s.elected, func(m engine.Moment) bool { return int(m.N) >= index })
-		s.Because(commit, logOf(leader.ID), "% has taken % over, and learns that it is %", leader.ID, text, s.Committed)
+func (s *situation) explainStuck(stale *server) {
+	op, leader, text, tally := s.blocked, s.active, s.request(), stale.count(s.reachable(stale))
+	s.explainUnaware(stale)
+	if !tally.Majority {
+		s.Explain("But it reaches only % servers, counting itself, and needs %, so it can't acknowledge %.", tally.Text, tally.Need, text).
+			Citing(s.contacts(stale)...)
+	}
+	if index := s.committedAt(op.ID); index > 0 {
+		s.Conclude(engine.Degraded, "Unacknowledged", "% is %, but % has not learned that", text, s.Committed, stale.ID).
+			Citing(s.claimCommitted(op.ID, index))
+		commit := s.commitSince(s.elected, s.covers(index))
+		s.Because(commit, logOf(leader.ID), "% has % too, and learns that it is %", leader.ID, text, s.Committed).Citing(claimLearned(op.ID, commit))
 	} else {
-		s.Conclude(engine.Degraded, "Two leaders", "Only % can %; % is stuck at %", leader.ID, s.Commit, text, at.ID)
-		s.becauseCalled(s.blocked, "% issues %, which ends up in %'s log", s.blocked.Client, text, at.ID)
+		s.Conclude(engine.Degraded, "Two leaders", "Only % can %; % is stuck at %", leader.ID, s.Commit, text, stale.ID).
+			Citing(s.claimCommitted(op.ID, 0).Not())
+		s.becauseCalled(op, "% issues %, which ends up in %'s log", op.Client, text, stale.ID)
 		s.becauseCommitted(s.elected)
 	}
-	s.becauseNow(logOf(at.ID), "% still waits for a majority to acknowledge %", at.ID, text)
+	s.becauseNow(logOf(stale.ID), "% still waits for a majority to acknowledge %", stale.ID, text)
 	if s.CheckQuorum != "" && s.reaches(s.blocked) {
 		s.Fixes = []string{s.CheckQuorum}
 	}

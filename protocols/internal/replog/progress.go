@@ -11,31 +11,38 @@ import (
 func (s *situation) explainProgress() {
 	leader, c := s.active, s.findContact()
 	complete := leader.count(s.supporters(leader)) == leader.Count(func(engine.NodeID) bool { return true })
-	_, restored := s.lastGap()
+	returned := len(c.returned) > 0 && c.away.Event > s.failover.won.Event
+	restored := returned && c.back.Event > c.lost.Event && !leader.count(s.hadContact(s.electionOf(leader), c.back)).Majority
+	caughtUp := returned && complete && s.committedBefore(c.back).N > s.committedBefore(c.away).N
 	switch d := lastDiscard(s.Past); {
-	case d != nil && d.first.Event > max(c.lost.Event, s.elected.Event):
+	case d != nil && d.first.Event > max(c.lost.Event, c.away.Event, s.elected.Event) && s.overwrote(d):
 		s.explainDiscard(d)
-	case cause.LastFault(s.Past).Event > s.elected.Event && s.heldBack():
-		s.explainHeldBack()
+	case s.stalled():
+		s.explainStalled(leader)
+	case restored:
+		s.explainRestored(c)
+	case caughtUp:
+		s.explainCatchUp(c)
 	case s.failover.won.Event > c.lost.Event:
 		s.explainTakeover(c)
-	case restored.Event > max(c.lost.Event, s.elected.Event):
-		s.explainRestored(c)
 	case !complete:
 		s.explainSurvival(c)
-	case len(c.returned) > 0 && s.committedBefore(c.back) > s.committedBefore(c.away):
-		s.explainCatchUp(c)
 	default:
 		s.explainHealth()
 	}
 	s.explainStranded(leader)
 	last := leader.entry(leader.Last)
-	uncommitted := leader.Last > max(leader.Commit, s.committedBefore(s.elected))
-	if !s.Reproposes && uncommitted && int64(last.Epoch) < leader.Epoch && s.Verdict == engine.Good {
+	if !s.Reproposes && last.Text != "" && int64(last.Epoch) < leader.Epoch && s.Verdict == engine.Good && !s.isCommitted(leader, leader.Last) {
 		s.Detail = ""
-		s.Conclude(engine.Degraded, "Uncommitted", "% leads % %, but % is not committed yet", leader.ID, s.Epoch, leader.Epoch, last.Text)
+		s.concludeUncommitted(leader, leader.Last)
 		s.Explain("% can't commit its entries from % % until it appends one in % %.", leader.ID, s.Epoch, last.Epoch, s.Epoch, leader.Epoch)
 	}
+}
+
+func (s *situation) concludeUncommitted(leader *server, index int) {
+	e := leader.entry(index)
+	s.Conclude(engine.Degraded, "Uncommitted", "% leads % %, but % is not % yet", leader.ID, s.Epoch, leader.Epoch, e.Text, s.Committed).
+		Citing(s.claimEntry(e, index).Not())
 }
 
 func (s *situation) explainHealth() {
@@ -50,33 +57,43 @@ func (s *situation) explainHealth() {
 	if len(s.Past.Remembered(topicDeferral)) > 0 {
 		when = "after"
 	}
-	s.Conclude(engine.Good, "Healthy", "% was % % a majority had it", commit.Text, s.Committed, when)
+	s.Conclude(engine.Good, "Healthy", "% was % % a majority had it", commit.Text, s.Committed, when).Citing(claimCommit(commit))
 	tally := leader.count(s.holders(leader, int(commit.N)))
 	s.Explain("% leads % %, and needs % servers for each entry, including itself.", leader.ID, s.Epoch, leader.Epoch, tally.Need)
-	for op := range s.Recent(searchDepth) {
-		if op.Call <= commit.Event && s.Write(op.In) == commit.Text {
-			s.becauseCalled(op, "% proposes %", op.Client, commit.Text)
-			break
-		}
+	if op := opOf(s.Past, leader.entry(int(commit.N))); op != 0 {
+		s.becauseCalled(s.History.Op(op), "% proposes %", s.History.Op(op).Client, commit.Text)
 	}
 	s.becauseOfCommit(commit)
 }
 
-// heldBack reports whether messages are being held, and the leader has entries to commit but has committed none since.
-func (s *situation) heldBack() bool {
-	hold := s.Past.Actions().Last(engine.Is("hold", "release"))
-	return hold.Name == "hold" && s.active.Last > s.active.Commit && !s.commitSince(hold, nil).Happened()
+// awaited returns the index of the last command that a leader has yet to commit, or else of its first no-op, or 0.
+func (s *situation) awaited(leader *server) (index int) {
+	for i := leader.Last; i > max(leader.Commit, leader.Last-searchDepth) && !leader.entry(index).hasCommand(); i-- {
+		if !s.isCommitted(leader, i) {
+			index = i
+		}
+	}
+	return index
 }
 
-// explainHeldBack explains a leader that waits for responses, which a held message may be keeping from it.
-func (s *situation) explainHeldBack() {
-	leader := s.active
-	index := leader.Last
-	for index > leader.Commit+1 && leader.entry(index).Text == NoOp {
-		index--
+// stalled reports whether the active leader has entries to commit, but has committed none since the last action, although it has had
+// the time. Without timers nothing says how long to wait, so it takes no time.
+func (s *situation) stalled() bool {
+	index, action := s.awaited(s.active), s.Past.Actions().Last(nil)
+	if index == 0 || action.Event < s.elected.Event && s.heartbeat == 0 {
+		return false
 	}
+	sent, _ := sendings(s.Past, s.active.entry(index).Request)
+	since := latest(action, s.elected, sent)
+	inherited := !s.Reproposes && int64(s.active.entry(s.active.Last).Epoch) < s.active.Epoch // it waits for a write, not for responses
+	return !inherited && !s.commitSince(since, nil).Happened() && (s.heartbeat == 0 || s.Since(since) >= patience)
+}
+
+// explainStalled explains a leader that waits for responses.
+func (s *situation) explainStalled(leader *server) {
+	index := s.awaited(leader)
 	e := leader.entry(index)
-	s.Conclude(engine.Degraded, "Uncommitted", "% leads % %, but % is not % yet", leader.ID, s.Epoch, leader.Epoch, e.Text, s.Committed)
+	s.concludeUncommitted(leader, index)
 	if int64(e.Epoch) < leader.Epoch && !s.Reproposes {
 		s.Explain("It is from term %, and a leader counts replicas only for entries from its own term.", e.Epoch)
 	}
@@ -95,13 +112,14 @@ func (s *situation) explainSurvival(c contact) {
 	if len(label) > labelMax {
 		label = "Available"
 	}
-	s.Conclude(engine.Good, label, "% still leads % %, with % servers", leader.ID, s.Epoch, leader.Epoch, tally.Text)
+	s.Conclude(engine.Good, label, "% still leads % %, with % servers", leader.ID, s.Epoch, leader.Epoch, tally.Text).Citing(s.contacts(leader)...)
 	s.Explain("A majority takes %, so % can still %.", tally.Need, leader.ID, s.Commit)
-	s.explainWait(c.lost)
+	since := latest(c.lost, s.elected)
+	s.explainWait(since)
 	s.explainStale()
 	s.becauseHalted()
 	ahead := s.disruptor()
-	switch preVote := s.Past.Statuses().From(c.lost).First(engine.Is("pre-candidate")); {
+	switch preVote := s.Past.Statuses().From(since).First(engine.Is("pre-candidate")); {
 	case ahead != nil:
 		s.Conclude(engine.Good, "Disruptive server", "% still leads, but % has reached % % and can depose it", leader.ID, ahead.ID, s.Epoch,
 			ahead.Epoch)
@@ -110,26 +128,23 @@ func (s *situation) explainSurvival(c contact) {
 		}
 		s.Explain("% will step down when it sees the higher %.", leader.ID, s.Epoch)
 		s.offerPreVote()
-		if s.failover.won.Happened() {
-			s.becauseElected()
-		}
-		latest := s.Past.Statuses().Last(func(m engine.Moment) bool { return m.N == ahead.Epoch && isCandidacy(m) })
-		candidacy := s.Past.Statuses().First(func(m engine.Moment) bool { return m.Node == latest.Node && m.N > leader.Epoch && isCandidacy(m) })
+		last := s.Past.Statuses().Last(func(m engine.Moment) bool { return m.N == ahead.Epoch && raisesEpoch(m) })
+		candidacy := s.Past.Statuses().First(func(m engine.Moment) bool { return m.Node == last.Node && m.N > leader.Epoch && raisesEpoch(m) })
 		s.Because(candidacy, "", "% starts an election, and each attempt raises its %", candidacy.Node, s.Epoch)
 	case preVote.Happened():
 		s.Because(preVote, "", "% starts a pre-vote, which leaves its % unchanged", preVote.Node, s.Epoch)
-	case s.failover.won.Happened():
-		s.becauseElected()
 	}
-	s.becauseProgress(c.lost)
+	if len(s.Why) == 0 {
+		s.BecauseOf(c.lost)
+	}
+	s.becauseProgress(since)
 	s.becauseNow(engine.At(leader.ID), "% still has % servers, which is a majority", leader.ID, tally.Text)
 }
 
 // disruptors returns the voters that are not down, and whose epochs would depose the active leader.
 func (s *situation) disruptors() (found []*server) {
 	for _, x := range s.servers {
-		votes := s.active.count([]engine.NodeID{x.ID}) != s.active.count(nil)
-		if x.Epoch > s.active.Epoch && !x.Down && votes {
+		if x.Epoch > s.active.Epoch && !x.Down && s.active.countsVote(x.ID) {
 			found = append(found, x)
 		}
 	}
@@ -167,14 +182,13 @@ func (s *situation) explainStale() bool {
 
 // explainRestored explains a leader that has outlasted a time without any majority.
 func (s *situation) explainRestored(c contact) {
-	from, to := s.lastGap()
 	s.Conclude(engine.Good, "Majority restored", "% has a majority again, and still leads % %", s.active.ID, s.Epoch, s.active.Epoch)
-	s.explainGap(from, to)
-	s.explainWait(from)
-	s.becauseProgress(to)
-	s.becauseNow(engine.At(s.active.ID), "% had no majority until %, and now has % servers", s.active.ID, until(to),
-		s.active.count(s.supporters(s.active)).Text)
-	s.becauseReturned(c)
+	s.Explain("It was out of contact with too many servers to %, but no other server was elected.", s.Commit)
+	s.explainWait(c.away)
+	s.BecauseOf(c.away)
+	s.becauseProgress(c.back)
+	s.becauseNow(engine.At(s.active.ID), "% is in contact with % servers again, counting itself", s.active.ID,
+		s.active.count(s.supporters(s.active)).Text).Citing(s.contacts(s.active)...)
 }
 
 // explainCatchUp explains servers that were away while the others committed.
@@ -189,6 +203,7 @@ func (s *situation) explainCatchUp(c contact) {
 	if s.Past.Statuses().From(c.away).First(preVoted).Happened() && s.disruptor() == nil {
 		s.Explain("With PreVote, a server raises its % only if a majority would vote for it.", s.Epoch)
 	}
+	s.BecauseOf(c.away)
 	s.becauseProgress(c.away)
 	s.becauseReturned(c)
 }
@@ -214,24 +229,26 @@ func (s *situation) explainWait(since engine.Moment) {
 	}
 }
 
-func (s *situation) explainDiscard(d *discard) {
-	leader := s.active
-	s.Conclude(engine.Good, "Discarded", "% discarded % % %, where it was never %", list(d.servers), d.Text, s.At, d.index, s.Committed)
-	s.Explain("It conflicted with the log of %, the leader of % %.", leader.ID, s.Epoch, leader.Epoch)
-	if index := leader.find(d.Text); index > 0 && s.Client != nil && leader.entry(index).Committed {
-		s.Explain("The write was sent again, and is now committed at index %.", index)
-	}
-	s.becauseCampaigned()
-	s.Because(s.elected, "", "% wins % % without % % % of its log", leader.ID, s.Epoch, leader.Epoch, d.Text, s.At, d.index)
-	s.Because(d.first, logOf(d.first.Node), "% hears from %, and overwrites % with what % has % %", d.first.Node, leader.ID, d.Text, leader.ID,
-		s.At, d.index)
+// overwrote reports whether the active leader made a server discard an entry, and has another in its place.
+func (s *situation) overwrote(d *discard) bool {
+	own := s.active.entry(d.index)
+	same := own.Text == d.Text && own.Request == d.Request
+	return !same && s.Past.Heard(d.first.Node, s.active.ID, after(d.first)).Event == d.first.Event
 }
 
-// explainGap describes a time without any majority. It has no length if the servers restarted at once, as after a power outage.
-func (s *situation) explainGap(from, to engine.Moment) {
-	if gap := cause.Between(from, to); gap > 0 {
-		s.Explain("For %, no majority could communicate.", gap)
-	} else {
-		s.Explain("A majority was down at the same moment.")
+func (s *situation) explainDiscard(d *discard) {
+	leader, op := s.active, opOf(s.Past, d.Entry)
+	s.Conclude(engine.Good, "Discarded", "% discarded % % %, where it was never %", list(d.servers), d.Text, s.At, d.index, s.Committed).
+		Citing(s.claimEntry(d.Entry, d.index).Not())
+	s.Explain("It conflicted with the log of %, the leader of % %.", leader.ID, s.Epoch, leader.Epoch)
+	first, last := sendings(s.Past, d.Request)
+	if index := s.committedAt(op); index > 0 && first.Event < last.Event && first.N == last.N {
+		s.Explain("% sent the request again, and it is now committed at index %.", first.Node, index).
+			Citing(s.claimCommitted(op, index), engine.Claim{Kind: engine.ClaimsResent, Op: op, Node: first.Node, Since: first, At: last})
 	}
+	if s.failover.won.Happened() {
+		s.becauseCampaigned()
+	}
+	s.Because(s.elected, "", "% wins % % without % % % of its log", leader.ID, s.Epoch, leader.Epoch, d.Text, s.At, d.index)
+	s.Because(d.first, logOf(d.first.Node), "% hears from %, and replaces % with %'s entries", d.first.Node, leader.ID, d.Text, leader.ID)
 }

@@ -44,7 +44,7 @@ func Raft() Words {
 
 // Paxos returns Multi-Paxos's terms.
 func Paxos() Words {
-	return Words{Epoch: "ballot", Index: "slot", Committed: "chosen", Votes: "promises", At: "in slot", Commit: "get values chosen",
+	return Words{Epoch: "ballot", Index: "slot", Committed: "chosen", Votes: "promises", At: "in slot", Commit: "make progress",
 		Bar: "chosen up to", VotedFor: "promised", Reproposes: true}
 }
 
@@ -60,8 +60,8 @@ type Engine struct {
 	Write func(command any) string
 	// Client describes a client. It is nil if the servers take proposals themselves.
 	Client func(engine.Node) Client
-	// Timed reports whether servers with these parameters have election timers.
-	Timed func(params any) bool
+	// Heartbeat returns the heartbeat interval of servers with these parameters, or 0 if they have no timers.
+	Heartbeat func(params any) engine.Duration
 	// PreVote and CheckQuorum are the settings that switch these on, or "" if the protocol has neither.
 	PreVote, CheckQuorum string
 }
@@ -70,6 +70,7 @@ type Engine struct {
 type Entry struct {
 	Text      string
 	Short     string // replaces a Text that is too long for a chip
+	Request   string // tells it from other writes with the same Text, in every log: see [Requested]
 	Epoch     int
 	Committed bool // as far as this server knows
 }
@@ -116,7 +117,6 @@ type server struct {
 	*Log
 }
 
-func (s *server) running() bool   { return !s.Down && !s.Paused }
 func (s *server) leads() bool     { return !s.Down && s.Status.Name == "leader" }
 func (s *server) campaigns() bool { return !s.Down && s.Status.Shape == engine.Diamond }
 
@@ -131,10 +131,10 @@ func (s *server) entry(index int) Entry {
 // searchDepth is how many entries at the end of a log are searched for a write.
 const searchDepth = 128
 
-// find returns the last index at which the log has a write, or 0.
-func (s *server) find(text string) int {
-	for i := s.Last; i > max(s.Snapshot, s.Last-searchDepth); i-- {
-		if s.At(i).Text == text {
+// find returns the last index at which the log has a request, or 0.
+func (s *server) find(request string) int {
+	for i := s.Last; request != "" && i > max(s.Snapshot, s.Last-searchDepth); i-- {
+		if s.At(i).Request == request {
 			return i
 		}
 	}
@@ -190,6 +190,11 @@ func (s *server) count(ids []engine.NodeID) Tally {
 	return s.Count(func(id engine.NodeID) bool { return slices.Contains(ids, id) })
 }
 
+// countsVote reports whether a node is a voter in a server's configuration.
+func (s *server) countsVote(id engine.NodeID) bool {
+	return s.count([]engine.NodeID{id}) != s.count(nil)
+}
+
 // holders returns the servers that have a leader's entry.
 func (c *cluster) holders(leader *server, index int) []engine.NodeID {
 	want := leader.entry(index)
@@ -220,7 +225,20 @@ const (
 	topicCommit  = "log-commit"
 	topicDiscard = "log-discard"
 	topicHalt    = "log-halt"
+	topicRequest = "log-request"
+	topicVoters  = "log-voters"
 )
+
+// Requested records that an operation is sent to a server or proposed, for the first time or again. Its entries will have this request,
+// which must be a single word.
+func Requested(out *engine.Out, op engine.OpID, request string) {
+	out.Remember(topicRequest, request, int64(op))
+}
+
+// Reconfigured records that a server applies the membership change at an index, and how many voters there are from then on.
+func Reconfigured(out *engine.Out, index int, change string, voters int) {
+	out.Remember(topicVoters, strconv.Itoa(voters)+" "+change, int64(index))
+}
 
 // Halted records that a server stops, because it has lost entries that it had acknowledged.
 func Halted(out *engine.Out) { out.Remember(topicHalt, "", 0) }
@@ -242,7 +260,7 @@ func Discarded(out *engine.Out, id engine.NodeID, first, last int, at func(int) 
 				e.Text = "entry " + strconv.Itoa(i)
 			}
 			more := countCommands(i+1, last, at)
-			out.Remember(topicDiscard, strconv.Itoa(more)+" "+strconv.Itoa(e.Epoch)+" "+e.Text, int64(i))
+			out.Remember(topicDiscard, strconv.Itoa(more)+" "+strconv.Itoa(e.Epoch)+" "+e.Request+" "+e.Text, int64(i))
 			if len(e.Text) <= chapterText {
 				out.Chapter("% discards %", id, e.Text)
 			}
@@ -289,6 +307,7 @@ func lastDiscard(past engine.Past) *discard {
 	lastMore, lastEntry := cutNumber(last.Text)
 	d := &discard{index: int(last.N), more: lastMore}
 	d.Epoch, d.Text = cutNumber(lastEntry)
+	d.Request, d.Text, _ = strings.Cut(d.Text, " ")
 	for _, m := range all {
 		more, entry := cutNumber(m.Text)
 		if entry != lastEntry || m.N != last.N || slices.Contains(d.servers, m.Node) {
@@ -308,7 +327,7 @@ func lastDiscard(past engine.Past) *discard {
 	return d
 }
 
-// lost reports whether a write is among the acknowledged ones that the audit has found to be lost.
-func (e *Engine) lost(s *engine.Snapshot, text string) bool {
-	return slices.ContainsFunc(s.Lost, func(h engine.Harm) bool { return e.Write(s.History.Op(h.Op).In) == text })
+// lost reports whether an entry's write is among the acknowledged ones that the audit has found to be lost.
+func lost(s *engine.Snapshot, e Entry) bool {
+	return slices.ContainsFunc(s.Lost, func(h engine.Harm) bool { return h.Op == opOf(s.Past, e) })
 }

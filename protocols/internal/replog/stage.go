@@ -51,7 +51,7 @@ func (e *Engine) Stage(s *engine.Scene) {
 	s.Legend(engine.Sample(engine.Committed), c.Committed)
 	s.Legend(engine.Sample(engine.Unmarked), "not known here to be "+c.Committed)
 	s.Legend(engine.BarSample, c.Bar)
-	if e.Timed(s.Params) {
+	if e.Heartbeat(s.Params) > 0 {
 		s.Legend(engine.TimerSample, "election timer")
 	}
 }
@@ -281,7 +281,7 @@ func (c *cluster) recentDiscard(past engine.Past) *discard {
 // drawDiscard strikes out a discarded entry. It is red only if it had been acknowledged.
 func (c *cluster) drawDiscard(s *engine.Scene, line *engine.Line, d *discard) {
 	mark := engine.Struck
-	if c.lost(&s.Snapshot, d.Text) {
+	if lost(&s.Snapshot, d.Entry) {
 		mark = engine.Lost
 	}
 	line.Value(engine.BoldChip, "Discarded:")
@@ -293,7 +293,7 @@ func (c *cluster) drawDiscard(s *engine.Scene, line *engine.Line, d *discard) {
 	case d.more > 0:
 		note = engine.Sprint("and % more on %", d.more, list(d.servers))
 	case len(c.leaders) > 0 && c.Client != nil:
-		if index := c.leaders[len(c.leaders)-1].find(d.Text); index > d.index {
+		if index := c.leaders[len(c.leaders)-1].find(d.Request); index > d.index {
 			note += engine.Sprint("; retried at %", index)
 		}
 	}

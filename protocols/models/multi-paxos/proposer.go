@@ -163,6 +163,9 @@ func (s *server) propose(op engine.OpID, p Propose, out *engine.Out) {
 	out.Note("% sends Accept for % in slot %.", s.ID, p.Value, number)
 	s.vote(number, p.Value, out)
 	s.log[number-1].op = op
+	if out.Explains() {
+		replog.Requested(out, op, requestIn(number, p.Value))
+	}
 	out.Broadcast(s.others(), Accept{s.ballot, number, []string{p.Value}, s.known})
 	s.decide(number, number, out)
 }

@@ -1,6 +1,7 @@
 package multipaxos
 
 import (
+	"encoding/hex"
 	"strconv"
 
 	"quorumlab/protocols/engine"
@@ -10,7 +11,14 @@ import (
 // replicatedLog describes the engine to the stage and the answer that it shares with the other replicated logs.
 func replicatedLog() *replog.Engine {
 	return &replog.Engine{Words: replog.Paxos(), Panel: panelSlots, Log: describeLog, Write: describeWrite,
-		Timed: func(params any) bool { return params.(Params).Timers }}
+		Heartbeat: heartbeatInterval}
+}
+
+func heartbeatInterval(params any) engine.Duration {
+	if p := params.(Params); p.Timers {
+		return p.Heartbeat
+	}
+	return 0
 }
 
 func describeLog(n engine.Node) *replog.Log {
@@ -59,7 +67,15 @@ func (s *server) describeSlot(number int) replog.Entry {
 	if x.ballot == 0 && !x.chosen {
 		return replog.Entry{}
 	}
-	return replog.Entry{Text: label(x.value), Epoch: x.ballot, Committed: x.chosen}
+	return replog.Entry{Text: label(x.value), Request: requestIn(number, x.value), Epoch: x.ballot, Committed: x.chosen}
+}
+
+// requestIn names a proposal. It stays in its slot, and the protocol tells it from others for that slot only by its value.
+func requestIn(slot int, value string) string {
+	if value == "" {
+		return ""
+	}
+	return strconv.Itoa(slot) + "." + hex.EncodeToString([]byte(value))
 }
 
 func describeWrite(command any) string {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/replog"
 )
 
 // propose puts a value into the log of the leader, and sends it to all others (§5.3).
@@ -14,6 +15,9 @@ func (s *server) propose(op engine.OpID, p Propose, out *engine.Out) {
 	}
 	s.append(out, Entry{Term: s.Term, Value: p.Value})
 	s.pending = append(s.pending, pending{Index: s.last(), Term: s.Term, Op: op})
+	if out.Explains() {
+		replog.Requested(out, op, requestAt(s.last(), s.Term))
+	}
 	out.Note("% appends % to its log at index %.", s.ID, withSessionText(p.Value), s.last())
 	s.send(out)
 	s.advance(0, out)

@@ -10,7 +10,14 @@ import (
 // replicatedLog describes the engine to the stage and the answer that it shares with the other replicated logs.
 func replicatedLog() *replog.Engine {
 	return &replog.Engine{Words: replog.Raft(), Panel: panelLogs, Log: describeLog, Write: describeWrite,
-		Timed: func(params any) bool { return params.(Params).Timers }}
+		Heartbeat: heartbeatInterval}
+}
+
+func heartbeatInterval(params any) engine.Duration {
+	if p := params.(Params); p.Timers {
+		return p.Heartbeat
+	}
+	return 0
 }
 
 func describeLog(n engine.Node) *replog.Log {
@@ -59,12 +66,15 @@ func (s *server) shownLog() *replog.Log {
 
 func (s *server) describeEntry(index int) replog.Entry {
 	e := s.log[index-1]
-	entry := replog.Entry{Text: e.label(), Epoch: e.Term, Committed: index <= s.commit}
+	entry := replog.Entry{Text: e.label(), Request: requestAt(index, e.Term), Epoch: e.Term, Committed: index <= s.commit}
 	if e.Config.joint() {
 		entry.Short = "old,new"
 	}
 	return entry
 }
+
+// requestAt names a proposal by its index and term, which no other entry has.
+func requestAt(index, term int) string { return engine.Sprint("%.%", index, term) }
 
 func describeWrite(command any) string {
 	if p, ok := command.(Propose); ok {
