@@ -73,8 +73,11 @@ func steeringClause(line string) string {
 	return "The run has the action “" + line + "”"
 }
 
-// incidentClause returns an incident's title. It adds how long a pause lasts, since no other step tells its end.
+// incidentClause returns an incident's title. It adds a partition's sides, and how long a pause lasts, since no other step tells those.
 func (c *Change) incidentClause() string {
+	if verbOf(c.Lines[0]) == "partition" && strings.HasPrefix(partition(c.Lines[0]), c.Mark.Title+":") {
+		return partition(c.Lines[0])
+	}
 	if c.repairedAt > 0 || !strings.HasSuffix(c.Mark.Title, " pauses") {
 		return c.Mark.Title
 	}

@@ -78,9 +78,9 @@ func lasts(line string) bool {
 	return slices.Contains([]string{"crash", "lose", "remove", "pause", "cut", "isolate", "partition", "hold", "slow", "skew", "link", "fail", "manual"}, verbOf(line))
 }
 
-// isBrief reports whether a line concerns one message or timer.
+// isBrief reports whether a line concerns one message or timer, or only chance.
 func isBrief(line string) bool {
-	return slices.Contains([]string{"drop", "duplicate", "delay", "deliver", "fire"}, verbOf(line))
+	return slices.Contains([]string{"drop", "duplicate", "delay", "deliver", "fire", "choose", "reseed"}, verbOf(line))
 }
 
 // ends reports whether a later line ends the whole fault of another. A crash ends a pause too.

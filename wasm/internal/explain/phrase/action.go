@@ -107,7 +107,7 @@ func describe(forms []string, args [][]string) Action {
 		title = "%'s clock runs at the normal rate"
 	case verb == "drop" && subject == "held":
 		title = "Held messages are dropped"
-	case (verb == "hold" || verb == "release") && len(args) == 1:
+	case (verb == "hold" || verb == "release") && len(args) == 1 && subject != "":
 		subject = messages(args[0])
 	case verb == "hold" || verb == "release":
 		title = several

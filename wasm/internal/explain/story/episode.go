@@ -50,6 +50,11 @@ func (q *inquiry) search(limit int) (found causes, done bool) {
 	return findCauses(suspects, func(kept selection) (likeness, bool) { return q.rerun(trial{kept.and(background), background}, limit) })
 }
 
+// isOlder reports whether a rerun's card tells a recovery that began well before the episode, such as the failover before the last.
+func (q *inquiry) isOlder(rerun *Findings) bool {
+	return rerun.Verdict() == engine.Good && rerun.adequate() && episodeBegin(rerun) < q.begin-jittersPerSettle*q.jitter/2
+}
+
 // longestWait returns the longest time that a client has waited in the episode, while it was running itself. It returns 0 if that is no
 // more than chance could add.
 func (q *inquiry) longestWait(f *Findings, ops []sim.Op) (wait engine.Time) {

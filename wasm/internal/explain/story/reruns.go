@@ -128,8 +128,8 @@ func (q *inquiry) fork(kept selection) *replay {
 func (q *inquiry) compare(r *replay, tried trial) (l likeness) {
 	ops := q.recording.Head().Ops()[:q.original.operations]
 	l.same = r.findings.gist() == q.original.gist()
-	if l.same && !q.original.Harmed() { // the label alone doesn't say how long the trouble lasted
-		l.same = amountParts*q.longestWait(r.findings, r.world.OpsSoFar()) >= (amountParts-1)*q.longestWait(q.original, ops)
+	if l.same && !q.original.Harmed() { // the label alone doesn't say when the trouble was, or how long it lasted
+		l.same = amountParts*q.longestWait(r.findings, r.world.OpsSoFar()) >= (amountParts-1)*q.longestWait(q.original, ops) && !q.isOlder(r.findings)
 	}
 	if own, theirs := q.original.Answer, r.findings.Answer; l.same && own != nil && theirs != nil && q.original.unserved == nil {
 		suspects := q.all.faults.but(tried.background)

@@ -40,8 +40,13 @@ func (f *Findings) checkService(w *sim.World) {
 			f.unserved = h.unserved(s, w.OpsSoFar(), m.ID, started)
 		}
 	}
-	if f.unserved == nil && f.complete && !s.Loaded {
+	switch {
+	case f.unserved == nil && !s.Loaded:
 		f.probe(w, s)
+	case f.unserved != nil && f.unserved.failures > 0: // a fault may fail a few requests, and then be used up
+		if f.ahead(w, nil, f.unserved.last.Client) == nil {
+			f.unserved = nil
+		}
 	}
 }
 
@@ -95,6 +100,12 @@ func healthyPhase(w *sim.World, s *engine.Snapshot) (h baseline) {
 	return h
 }
 
+// mayWait reports whether an operation can stay open in a healthy cluster.
+func (h *baseline) mayWait(op *sim.Op) bool {
+	_, waits := op.In.(interface{ Waits() })
+	return waits || slices.Contains(h.waiting, engine.KindOf(op.In))
+}
+
 func withKind(kinds []string, kind string) []string {
 	if slices.Contains(kinds, kind) {
 		return kinds
@@ -116,7 +127,7 @@ func (h *baseline) unserved(s *engine.Snapshot, ops []sim.Op, client engine.Node
 			break
 		}
 		switch kind := engine.KindOf(op.In); {
-		case op.Open() && failed.failures == 0 && s.Now-max(op.CallAt, started.At) > h.patience && !slices.Contains(h.waiting, kind):
+		case op.Open() && failed.failures == 0 && s.Now-max(op.CallAt, started.At) > h.patience && !h.mayWait(op):
 			overdue = &unserved{first: *op, last: *op, waited: s.Now - op.CallAt, usual: h.usual}
 		case !op.Open() && slices.Contains(h.served, kind) && !slices.Contains(h.failing, kind):
 			if failed.first = *op; failed.failures == 0 {
@@ -131,28 +142,43 @@ func (h *baseline) unserved(s *engine.Snapshot, ops []sim.Op, client engine.Node
 	return overdue
 }
 
-// probe gives the sandbox's probe to every node that takes it, in a copy of the run, and lets that settle.
+// probe gives the sandbox's probe to every node that takes it, in a copy of the run.
 func (f *Findings) probe(w *sim.World, s *engine.Snapshot) {
 	box := sandbox.Of(w.Protocol())
-	if box.Probe == "" || !w.Clonable() {
+	if box.Probe == "" {
 		return
 	}
-	ahead := w.Checkpoint()
-	ahead.Run(f.end)
-	sent := len(ahead.Ops())
+	var commands []sim.Action
 	for _, m := range s.Members {
 		words, _ := engine.Words("command " + m.ID.String() + " " + box.Probe)
-		if a, err := ahead.ParseAction(words); err == nil {
-			_ = ahead.Apply(a) // a node that is down refuses it
+		if a, err := w.ParseAction(words); err == nil {
+			commands = append(commands, a)
 		}
 	}
-	succeeded := func(op sim.Op) bool { return op.Succeeded() }
-	for !slices.ContainsFunc(ahead.Ops()[sent:], succeeded) && ahead.Next(f.end+engine.Time(box.Settle)) {
+	if op := f.ahead(w, commands, 0); op != nil {
+		f.unserved = &unserved{first: *op, last: *op, waited: engine.Time(box.Settle), probe: true}
 	}
-	f.probed = int(ahead.Count() - w.Count())
-	if probes := ahead.Ops()[sent:]; len(probes) > 0 && ahead.Ending() == nil && !slices.ContainsFunc(probes, succeeded) {
-		f.unserved = &unserved{first: probes[0], last: probes[0], waited: engine.Time(box.Settle), probe: true}
+}
+
+// ahead lets a copy of a complete run settle once more, after some commands. It returns a client's first new operation if none of them
+// succeeds, and otherwise nil. The client 0 stands for all.
+func (f *Findings) ahead(w *sim.World, commands []sim.Action, client engine.NodeID) *sim.Op {
+	if !f.complete || !w.Clonable() {
+		return nil
 	}
+	copied := w.Checkpoint()
+	copied.Run(f.end)
+	sent := len(copied.Ops())
+	for _, a := range commands {
+		_ = copied.Apply(a) // a node that is down refuses it
+	}
+	copied.Run(f.end + engine.Time(sandbox.Settle(w.Protocol())))
+	f.probed = int(copied.Count() - w.Count())
+	ops := slices.DeleteFunc(copied.Ops()[sent:], func(op sim.Op) bool { return client != 0 && op.Client != client })
+	if len(ops) == 0 || copied.Ending() != nil || slices.ContainsFunc(ops, func(op sim.Op) bool { return op.Succeeded() }) {
+		return nil
+	}
+	return &ops[0]
 }
 
 func (u *unserved) title() string {
