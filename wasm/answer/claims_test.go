@@ -36,7 +36,7 @@ var claimWords = map[engine.ClaimKind]*regexp.Regexp{
 	engine.ClaimsAcknowledged: regexp.MustCompile(`(?i)\b(un)?acknowledge[ds]\b`),
 	engine.ClaimsResent:       regexp.MustCompile(`(?i)\b(resends?|resent|retrie[sd]|(sends?|sent|asks?|asked|tries|tried) (\S+ ){0,4}again)\b`),
 	engine.ClaimsUnreachable:  regexp.MustCompile(`(?i)\b(unreachable|cut off|out of reach|reach(es)?)\b`),
-	engine.ClaimsSilent:       regexp.MustCompile(`(?i)\b(silent|silence|(no|without an?) (response|reply|answer|heartbeat|word)s?|(not|n't|never|no longer|stops) (respond|repl|answer|hear)\w*|hears? no\w*)\b`),
+	engine.ClaimsSilent:       regexp.MustCompile(`(?i)\b(silent|silence|(no|without an?) (response|reply|answer|heartbeat|word)s?|(not|n't|never|no longer|stops) (respond|reply|replie|answer|hear)\w*|hears? no\w*)\b`),
 }
 
 // With -v, this prints every end card.

@@ -20,8 +20,8 @@ func answer(a *engine.Answer) {
 	r.open = r.unfinished()
 	stalled := slices.IndexFunc(r.open, r.stalled)
 	undoing := slices.IndexFunc(r.open, (*progress).doomed)
-	rejected := r.stillRejected()
-	r.count(stalled >= 0 || len(a.Violations) > 0 && len(r.open) > 0, rejected != nil)
+	rejected, timedOut := r.stillRejected(), r.stillTimingOut()
+	r.count(stalled >= 0 || len(a.Violations) > 0 && len(r.open) > 0, rejected != nil || timedOut != nil)
 
 	switch {
 	case len(a.Violations)+len(a.Lost)+len(a.Duplicated) > 0:
@@ -29,6 +29,8 @@ func answer(a *engine.Answer) {
 	case stalled >= 0:
 		r.explainStall(r.open[stalled])
 	case r.explainOutage():
+	case timedOut != nil:
+		r.explainTimeouts(timedOut)
 	case rejected != nil && !r.overridden(rejected):
 		r.explainRejection(rejected)
 		a.Verdict = engine.Degraded
@@ -37,8 +39,8 @@ func answer(a *engine.Answer) {
 		r.explainOverride(r.open[undoing])
 	case undoing >= 0:
 		p := r.open[undoing]
-		a.Conclude(engine.Degraded, "Compensating", "% can't complete, so its steps are being undone", p.name())
-		r.becauseCommitted(p)
+		a.Conclude(engine.Degraded, "Compensating", "% is being canceled, so any step that took effect must be undone", p.name())
+		r.becauseBegun(p)
 		r.becauseTurned(p)
 		a.Because(a.Past.Present(), "", "The order waits for %", r.awaited(p).subject())
 	case r.books[Shipping].Left == 0 && r.Past.Handled(Truck{}).Last(nil).Happened():
@@ -48,72 +50,27 @@ func answer(a *engine.Answer) {
 	}
 }
 
-func (r *report) count(stalled, rejecting bool) {
-	var completed, compensated, needed int
-	var owed, reserved int64
-	var unpaid *progress
-	for i := range r.desk.Jobs {
-		j := &r.desk.Jobs[i]
-		if j.Phase == done {
-			completed++
-			continue
-		}
-		p := r.progressOf(j.Order)
-		for step := Paying; step < Shipping; step++ {
-			if d := &p.deeds[step]; d.Amended > 0 {
-				compensated, needed = compensated+1, needed+1
-			} else if p.doomed() && p.holds(step) && (step == Paying || !p.holds(Shipping)) {
-				needed++
-			}
-		}
-		if p.refundDue() || p.undecided() {
-			owed, unpaid = owed+p.Price*int64(p.deeds[Paying].held()), p
-		}
-		if p.holds(Reserving) && !p.holds(Shipping) {
-			reserved++
-		}
-	}
-	a := r.a
-	orders := a.Count("Orders completed", "%", completed).When(stalled || rejecting, engine.Degraded)
-	if r.diskLoss(Ordering).Happened() {
-		orders.Noting("on record")
-	} else if len(r.desk.Jobs) > 0 {
-		orders.Noting("of %", len(r.desk.Jobs))
-	}
-	compensations := a.Count("Compensations done", "%", compensated).When(compensated < needed, engine.Degraded)
-	if needed > 0 {
-		compensations.Noting("of %", needed)
-	}
-	if c := a.Count("Owed to customers", "%", dollars(owed)); unpaid != nil {
-		c.Noting("charged at %", r.memo(unpaid, memoCommitted, Paying).At).When(stalled || unpaid.doomed(), engine.Degraded)
-	} else if r.diskLoss(Ordering).Happened() || r.diskLoss(Paying).Happened() { // a charge may have outlived its record
-		c.Noting("on record")
-	}
-	held := say.Count(reserved, "chair", "chairs")
-	if r.params.Pending { // readers can tell that such a chair may come back
-		held = engine.Sprint("% pending", reserved)
-	}
-	a.Count("Reserved, not sold", "%", held).When(reserved > 0 && (stalled || compensated < needed), engine.Degraded)
-	a.CountDuplicated("Executed twice")
-}
-
 // patience is how long an order may go without progress before it counts as stalled.
 func (r *report) patience() engine.Duration { return max(r.params.Retry, 3*r.params.Again) }
 
 func (r *report) stalled(p *progress) bool {
 	awaited := r.awaited(p)
-	return r.obstruction(r.sender(p, awaited), awaited) != 0 || r.Since(r.memo(p, "", 0)) >= r.patience()
+	return r.obstruction(r.sender(p, awaited), awaited).service != 0 || r.Since(r.milestones(p).Last(nil)) >= r.patience()
 }
 
 func isEnd(m engine.Moment) bool { return m.Text == memoEnded }
 
+// orderOf returns the order that a memo is about.
+func (r *report) orderOf(memo engine.Moment) *progress { return r.progressOf(Order{N: uint32(memo.N)}) }
+
 // lastEnded returns the order that ended last. Its Phase is 0 if there is none.
-func (r *report) lastEnded() *progress { return r.progressOf(Order{N: uint32(r.memos.Last(isEnd).N)}) }
+func (r *report) lastEnded() *progress { return r.orderOf(r.memos.Last(isEnd)) }
 
 // stillRejected returns the order that ended last if it was rejected for a reason that still holds, or else nil.
 func (r *report) stillRejected() *progress {
 	p := r.lastEnded()
 	switch step := p.rejecter(); {
+	case r.memo(p, memoGaveUp, 0).Happened() || p.job.Back: // the rejection is not what ended it
 	case step == Paying && r.books[Paying].owes(p.Customer)+r.params.Price > r.params.Credit, step > Paying && r.books[step].Left == 0:
 		return p
 	}
@@ -147,8 +104,13 @@ func (r *report) pin(p *progress, step Step) engine.End {
 // becauseBegun adds how far an order came before Shipping.
 func (r *report) becauseBegun(p *progress) {
 	if !r.becauseCommitted(p) {
-		r.a.Because(r.memo(p, memoPlaced, 0), "", "The Order service accepts %", p.name())
+		r.becausePlaced(p)
 	}
+}
+
+func (r *report) becausePlaced(p *progress) {
+	placed := r.memo(p, memoPlaced, 0)
+	r.a.Because(placed, "", "The Order service accepts %", p.name()).Citing(recorded(placed))
 }
 
 // becauseCommitted adds one reason for the steps before Shipping that have committed, and reports whether there are any.
@@ -158,10 +120,11 @@ func (r *report) becauseCommitted(p *progress) bool {
 	switch {
 	case reserved.Happened():
 		pins = []engine.End{r.pin(p, Paying), r.pin(p, Reserving)}
-		r.a.Because(reserved, "", "Payment has charged % for %, and Inventory reserves a chair. Each commits immediately", dollars(p.Price), p.name())
+		r.a.Because(reserved, "", "Payment has charged % for %, and Inventory reserves a chair. Each commits immediately", dollars(p.Price), p.name()).
+			Citing(r.facts(p, memoCommitted, Paying, Reserving)...)
 	case charged.Happened():
 		pins = []engine.End{r.pin(p, Paying)}
-		r.a.Because(charged, "", "Payment charges % for % and commits", dollars(p.Price), p.name())
+		r.a.Because(charged, "", "Payment charges % for % and commits", dollars(p.Price), p.name()).Citing(recorded(charged))
 	default:
 		return false
 	}
@@ -172,16 +135,34 @@ func (r *report) becauseCommitted(p *progress) bool {
 // becauseTurned adds the reason for which an order is compensated, and reports whether there is one.
 func (r *report) becauseTurned(p *progress) bool {
 	a, before := r.a, len(r.a.Why)
-	switch step := p.rejecter(); {
+	switch t := r.timeoutOf(p); {
 	case p.job.Back:
 		a.Because(r.memo(p, memoCanceled, 0), "", "% cancels %, so the Order service starts to compensate", p.Customer, p.name())
-	case r.memo(p, memoGaveUp, 0).Happened() && r.memo(p, memoOverridden, Ordering).Happened():
-		a.Because(r.memo(p, memoGaveUp, 0), "", "The Order service gives up on %. The step may have run, so it is compensated too", p.job.Top.service())
-	case r.memo(p, memoGaveUp, 0).Happened():
-		a.Because(r.memo(p, memoGaveUp, 0), "", "The Order service gives up on % after %. The step may have run, so it is compensated too",
-			p.job.Top.service(), say.Count(r.params.Tries, "attempt", "attempts"))
-	case step != 0:
-		a.Because(r.memo(p, memoRejected, step), r.pin(p, step), "% rejects %, because the %", step.service(), p.name(), r.obstacleTo(p, step))
+	case t.gaveUp.Happened():
+		r.becauseGaveUp(t)
+	case p.rejecter() != 0:
+		r.becauseRejected(p, p.rejecter())
 	}
 	return len(a.Why) > before
+}
+
+// becauseGaveUp tells errors from silence, which the Order service's own reason for the cancellation does not.
+func (r *report) becauseGaveUp(t timeout) {
+	var claims []engine.Claim
+	if len(t.attempts) > 1 {
+		claims = append(claims, resent(t.attempts))
+	}
+	responses, lesson := "", ", and compensates a step that may have run"
+	if claim, silent := r.silence(t.attempts.First(nil), t.gaveUp); silent {
+		responses, claims = " with no response", append(claims, claim)
+	} else if len(t.errors) > 0 {
+		responses, lesson = " and "+say.Count(len(t.errors), "error", "errors"), ", and starts to compensate"
+	}
+	r.a.Because(t.gaveUp, "", "The Order service gives up on % after %", t.step.service(),
+		say.Count(len(t.attempts), "attempt", "attempts")+responses+lesson).Citing(claims...)
+}
+
+func (r *report) becauseRejected(p *progress, step Step) {
+	m := r.memo(p, memoRejected, step)
+	r.a.Because(m, r.pin(p, step), "% rejects %, because the %", step.service(), p.name(), r.obstacleTo(p, step)).Citing(recorded(m))
 }

@@ -1,6 +1,9 @@
 package saga
 
 import (
+	"slices"
+	"strings"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/prose"
@@ -20,21 +23,22 @@ func (r *report) explainHarm() {
 	if len(a.Lost) > 0 && r.explainLostDisk() {
 		return
 	}
-	if !a.Violations.First(engine.Is("carried")).Happened() || !r.params.NoOutbox {
-		return
+	stuck := a.Violations.First(engine.Is("carried"))
+	i := slices.IndexFunc(r.open, func(p *progress) bool { return strings.HasPrefix(stuck.Text, p.name()+" ") })
+	if i >= 0 && r.params.NoOutbox {
+		r.explainLostEvent(r.open[i])
 	}
-	for _, p := range r.open {
-		last := r.memo(p, "", 0)
-		crash := r.Past.Actions().From(last).First(func(m engine.Moment) bool { return m.Name == "crash" && m.Node == last.Node })
-		if who := stepOf(last.Node); crash.Happened() {
-			a.Conclude(engine.Broken, "Stuck", "% is stuck forever, because its next event was lost", p.name())
-			a.Explain("The update and its event were two separate writes, and only the update survived the crash.")
-			a.Because(last, r.pin(p, who), "% commits its part of %, and keeps the event in memory", who.subject(), p.name())
-			a.Because(crash, "", "% crashes before the event is delivered", who.subject())
-			a.Because(a.Onset(), stepEnd(r.awaited(p)), "% waits for an event that no service has", r.awaited(p).subject())
-			return
-		}
-	}
+}
+
+func (r *report) explainLostEvent(p *progress) {
+	a, last := r.a, r.milestones(p).Last(nil)
+	who := stepOf(last.Node)
+	a.Conclude(engine.Broken, "Stuck", "% is stuck forever, because its next event was lost", p.name())
+	a.Explain("The update and its event were two separate writes, and only the update survived the crash.")
+	a.Because(last, r.pin(p, who), "% commits its part of %, and keeps the event in memory", who.subject(), p.name()).Citing(recorded(last))
+	crash := r.Past.Actions().From(last).First(func(m engine.Moment) bool { return m.Name == "crash" && m.Node == last.Node })
+	a.Because(crash, "", "% crashes before the event is delivered", who.subject())
+	a.Because(a.Onset(), stepEnd(r.awaited(p)), "% waits for an event that no service has", r.awaited(p).subject())
 }
 
 func (r *report) explainRepeat(p *progress, step Step, compensation bool) {
@@ -46,36 +50,54 @@ func (r *report) explainRepeat(p *progress, step Step, compensation bool) {
 	first := r.memos.First(func(m engine.Moment) bool { return m.N == second.N && m.Node == second.Node && m.Text == text })
 	a.Conclude(engine.Broken, "Executed twice", "% executed % twice for %", step.service(), request, p.name())
 	a.Explain("Any request may arrive again, so steps and compensations must be idempotent.")
-	a.Because(first, r.pin(p, step), "% executes % and commits", step.service(), request)
-	a.Because(second, r.pin(p, step), "The same request arrives again, and % repeats it", step.service())
+	a.Because(first, r.pin(p, step), "% executes % and commits", step.service(), request).Citing(recorded(first))
+	a.Because(second, r.pin(p, step), "The same request arrives again, and % repeats it", step.service()).Citing(recorded(second))
 }
 
-// diskLoss returns the action in which the service for a step first lost its disk.
-func (r *report) diskLoss(step Step) engine.Moment {
-	return r.Past.Actions().First(func(m engine.Moment) bool { return m.Name == "lose" && m.Node == step.at() })
+// lostRecord returns the memo in which a service recorded its part of the newest confirmed order that it no longer knows.
+func (r *report) lostRecord(step Step) engine.Moment {
+	return r.memos.Last(func(m engine.Moment) bool {
+		if m.Node != step.at() || m.Text != memoCommitted && m.Text != memoPlaced {
+			return false
+		}
+		p := r.orderOf(m)
+		if step == Ordering && p.job.Phase != 0 || p.deeds[step].Done > 0 {
+			return false
+		}
+		request := r.requestOf(p)
+		return slices.ContainsFunc(r.Lost, func(h engine.Harm) bool { return h.Op == request })
+	})
 }
 
-// explainLostDisk reports whether a service has lost its disk, and if so tells what went with it.
+// explainLostDisk reports whether a service has lost its records, and if so tells what went with them.
 func (r *report) explainLostDisk() bool {
 	a := r.a
 	var wiped []string
 	for step := Ordering; step <= Shipping; step++ {
-		loss := r.diskLoss(step)
-		if !loss.Happened() {
+		if !r.lostRecords(step) {
 			continue
 		}
-		wiped = append(wiped, step.subject())
-		if len(wiped) > 2 {
+		last := r.lostRecord(step)
+		if !last.Happened() {
 			continue
 		}
-		last := r.memos.Before(loss).Last(func(m engine.Moment) bool { return m.Node == step.at() && (m.Text == memoCommitted || isEnd(m)) })
-		a.Because(last, "", "% records its part of %, on its own disk only", step.title(), nameOf(uint32(last.N)))
-		a.Because(a.Past.Present(), stepEnd(step), "% has no record of the orders from before it lost its disk", step.title())
+		if wiped = append(wiped, step.subject()); len(wiped) <= 2 {
+			name := nameOf(uint32(last.N))
+			a.Because(last, "", "% records %, on its own disk only", step.title(), name).Citing(recorded(last))
+			gone := recorded(last).Not()
+			gone.At = a.Past.Present()
+			a.Because(gone.At, stepEnd(step), "%'s record of % is gone", step.title(), name).Citing(gone)
+		}
 	}
 	if len(wiped) == 0 {
 		return false
 	}
-	a.Conclude(engine.Broken, "Orders lost", "% missing from a service's records", say.Count(len(a.Lost), "confirmed order is", "confirmed orders are"))
+	var confirmed []engine.Claim
+	for _, h := range a.Lost {
+		confirmed = append(confirmed, r.unacknowledged(h.Op).Not())
+	}
+	a.Conclude(engine.Broken, "Orders lost", "% missing from a service's records", say.Count(len(a.Lost), "confirmed order is", "confirmed orders are")).
+		Citing(confirmed...)
 	a.Explain("A saga coordinates the services, but does not replicate their data, so nothing can restore what % lost.", prose.List(wiped))
 	return true
 }

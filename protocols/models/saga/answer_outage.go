@@ -2,6 +2,8 @@ package saga
 
 import (
 	"cmp"
+	"slices"
+	"strings"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/cause"
@@ -9,191 +11,223 @@ import (
 
 // This file explains why orders cannot go on.
 
-// caller returns the service whose message makes another one act on a new order.
-func (r *report) caller(step Step) Step {
-	switch {
-	case !r.choreographed():
-		return Ordering
-	case step == Ordering:
-		return Shipping
-	}
-	return step - 1
-}
-
-// sender returns the service that has the message which an order's awaited service needs.
-func (r *report) sender(p *progress, awaited Step) Step {
-	if r.choreographed() && p.rejecter() != 0 {
-		return awaited + 1
-	}
-	return r.caller(awaited)
-}
-
-func (r *report) isCut(a, b engine.NodeID) bool { return cause.Cut(r.Past.Actions(), a, b).Happened() }
-
-// isIsolated reports whether a service's links to all others are cut.
-func (r *report) isIsolated(step Step) bool {
-	for other := Ordering; other <= Shipping; other++ {
-		if other != step && !r.isCut(step.at(), other.at()) {
-			return false
-		}
-	}
-	return true
-}
-
-// obstruction returns the service that keeps a message from getting from one to the other, or 0 if it gets through. Of two that
-// are stopped, it is the one that stopped first.
-func (r *report) obstruction(from, to Step) Step {
-	since := func(step Step) int64 { return cause.Outage(r.Past.Actions(), step.at()).Event }
-	switch {
-	case r.stopped(to) && (!r.stopped(from) || since(to) < since(from)):
-		return to
-	case r.stopped(from) || r.isIsolated(from):
-		return from
-	case r.isCut(from.at(), to.at()):
-		return to
-	}
-	return 0
-}
-
-// condition says why a service does not respond to a peer.
-func (r *report) condition(step, peer Step) string {
-	switch m := r.Member(step.at()); {
-	case m.Down:
-		return "is down"
-	case m.Paused:
-		return "is paused"
-	case r.isIsolated(step):
-		return "is cut off from every other service"
-	case r.isCut(peer.at(), step.at()):
-		return "is cut off from " + peer.subject()
-	}
-	return "has not responded"
-}
-
 // explainStall tells what an order waits for. Its committed steps hold no locks, so everyone can see them.
 func (r *report) explainStall(p *progress) {
-	a, awaited := r.a, r.awaited(p)
-	sender, missing := r.sender(p, awaited), awaited
-	if step := r.obstruction(sender, awaited); step != 0 {
-		missing = step
+	a, awaited, present := r.a, r.awaited(p), r.Past.Present()
+	o := r.obstruction(r.sender(p, awaited), awaited)
+	missing, attempts := awaited, r.attempts(p, awaited, engine.Moment{Event: present.Event + 1})
+	if o.service != 0 && !r.runs(o.service.at()) {
+		missing = o.service
 	}
-	switch {
+	switch charged := r.facts(p, memoCommitted, Paying); {
 	case p.refundDue():
-		a.Conclude(engine.Degraded, "Refund overdue", "% is charged, and its refund waits for %", p.name(), missing.subject())
+		a.Conclude(engine.Degraded, "Refund overdue", "% is charged, and its refund waits for %", p.name(), missing.subject()).Citing(charged...)
 		if awaited == Shipping {
-			a.Explain("The parcel may have shipped, so nothing can be undone until Shipping responds.")
+			a.Explain("The Order service undoes nothing until it learns from Shipping whether the parcel has shipped.")
 		}
-		a.Explain("A compensation is retried until it succeeds, however long that takes.")
+		if len(attempts) > 1 && r.runs(attempts[0].Node) {
+			a.Explain("% has resent %, and never gives up on it.", stepOf(attempts[0].Node).title(), engine.KindOf(attempts[0].Value)).Citing(resent(attempts))
+		}
 	case awaited == Ordering && r.choreographed():
-		a.Conclude(engine.Degraded, "Unconfirmed", "The services finished % on their own, but % has not heard", p.name(), p.Customer)
-		a.Explain("There is no orchestrator to wait for and no lock to hold. Only the confirmation and new orders need the Order service.")
+		a.Conclude(engine.Degraded, "Unconfirmed", "The services finished % on their own, but it is not confirmed", p.name()).
+			Citing(r.unacknowledged(p.job.Op))
+		a.Explain("There is no orchestrator to wait for. Only the confirmation and new orders need the Order service.")
 	case p.undecided():
-		a.Conclude(engine.Degraded, "Undecided", "Nothing is locked, but % has paid % for an undecided order", p.Customer, dollars(p.Price))
-		seen := "the charge"
-		if p.holds(Reserving) && !r.params.Pending {
+		format, seen := "Nothing is locked, but % has paid % for an undecided order", "the charge"
+		if p.holds(Reserving) && r.params.Pending {
+			format = "The chair is pending, and % has paid % for an undecided order"
+		} else if p.holds(Reserving) {
 			seen += " and the missing chair"
 		}
-		a.Explain("Each step committed at once, so other transactions can go ahead. In return, a saga gives up isolation: "+
-			"they see %, although % may still be undone.", seen, p.name())
+		a.Conclude(engine.Degraded, "Undecided", format, p.Customer, dollars(p.Price)).Citing(charged...)
+		a.Explain("The charge committed at once, so other transactions can go ahead.").Citing(charged...)
+		a.Explain("In return, a saga gives up isolation: they see %, although % may still be undone.", seen, p.name())
 	default:
-		a.Conclude(engine.Degraded, "Waiting", "% can't finish without %", p.name(), missing.subject())
-		a.Explain("No service holds a lock, but % has no response.", p.Customer)
+		a.Conclude(engine.Degraded, "Waiting", "% is still waiting for %", p.name(), missing.subject())
+		a.Explain("The order stays open, but holds no database lock that would block other orders.")
 	}
-	r.mentionOthers(missing)
+	r.mentionOthers(o.service)
 	r.becauseBegun(p)
 	if !r.becauseTurned(p) {
 		r.becauseShipped(p)
+	} else if p.deeds[Paying].Amended > 0 {
+		r.becauseEnded(p)
 	}
 	pin := stepEnd(missing)
 	if p.undecided() || p.refundDue() {
 		pin = engine.At(p.Customer)
 	}
-	a.Because(a.Past.Present(), pin, "% is still open, because % %", p.name(), missing.subject(), r.condition(missing, sender))
+	switch claim, silent := r.silence(attempts.First(nil), present); {
+	case o.service != 0:
+		a.Because(present, pin, "% is still open, because %", p.name(), o.clause).Citing(o.claims...)
+	case silent && !r.choreographed():
+		a.Because(present, pin, "% is still open: the Order service has no response to its % request", p.name(), engine.KindOf(attempts[0].Value)).Citing(claim)
+	default:
+		a.Because(present, pin, "% is still open, and waits for %", p.name(), awaited.subject())
+	}
 }
 
-// mentionOthers names the services that are stopped or isolated, besides the one that the answer is about.
-func (r *report) mentionOthers(missing Step) {
-	for other := Ordering; other <= Shipping; other++ {
-		switch {
-		case other == missing:
-		case r.stopped(other) && r.stopped(missing):
-			r.a.Explain("% is not running either.", other.title())
-		case r.stopped(other) || r.isIsolated(other):
-			r.a.Explain("Also, % %.", other.subject(), r.condition(other, missing))
-		}
-	}
+func (r *report) unacknowledged(op engine.OpID) engine.Claim {
+	return engine.Claim{Kind: engine.ClaimsAcknowledged, At: r.Past.Present(), Op: op}.Not()
 }
 
 // explainFullTruck is for a truck that is full, although the order that ended last did not fail because of that.
 func (r *report) explainFullTruck() {
 	a, filled := r.a, r.Past.Handled(Truck{}).Last(nil)
 	a.Conclude(engine.Degraded, "Truck full", "No new order can complete while the %", Shipping.obstacle())
-	a.Explain("Shipping rejects each order that reaches it, and the earlier steps are then undone.")
+	a.Explain("Shipping rejects each new order that it gets, and the earlier steps are then undone.")
 	rejected := r.memos.From(filled).Last(func(m engine.Moment) bool { return m.Text == memoRejected && m.Node == Shipping.at() })
 	p := r.lastEnded()
 	if rejected.Happened() {
-		p = r.progressOf(Order{N: uint32(rejected.N)})
-		r.becauseTurned(p)
+		p = r.orderOf(rejected)
+		r.becauseRejected(p, Shipping)
 	}
 	r.becauseEnded(p)
 	a.Because(a.Past.Present(), stepEnd(Shipping), "Shipping has no room for another parcel")
+}
+
+// stillTimingOut returns the order that ended last if it ran out of attempts and the next is likely to be, or else nil.
+func (r *report) stillTimingOut() *progress {
+	p := r.lastEnded()
+	t := r.timeoutOf(p)
+	if !t.gaveUp.Happened() || p.job.Phase != cancelled || p.job.Back || r.overridden(p) {
+		return nil
+	}
+	if slices.ContainsFunc(r.open, func(next *progress) bool { return next.N > p.N && next.job.passed(t.step) }) {
+		return nil
+	}
+	// Compensations may get through while the step's own requests don't.
+	undelivered := slices.ContainsFunc(r.Running.InFlight(), func(e engine.Envelope) bool { return e.Body == Request{Order: p.Order, Step: t.step} })
+	previous := r.progressOf(Order{N: p.N - 1})
+	recurs := (r.Impaired || len(t.errors) > 0) && previous.job.Phase == cancelled && r.timeoutOf(previous).step == t.step
+	if !r.anySlowSince(t) && !undelivered && !recurs && !r.failing(t.step) {
+		return nil
+	}
+	return p
+}
+
+// anySlowSince reports whether a service has responded since a timeout, but never within the time that all attempts had.
+func (r *report) anySlowSince(t timeout) bool {
+	allowed, timely := cause.Between(t.attempts.First(nil), t.gaveUp), map[engine.NodeID]bool{}
+	responses := r.Past.Handled(Reply{}).From(t.gaveUp)
+	for _, m := range responses {
+		timely[m.Peer] = timely[m.Peer] || r.roundTrip(m) < allowed
+	}
+	return slices.ContainsFunc(responses, func(m engine.Moment) bool { return !timely[m.Peer] })
+}
+
+func (r *report) explainTimeouts(p *progress) {
+	step := p.job.Top
+	label, ended := "Timing out", "timed out"
+	if len(r.timeoutOf(p).errors) > 0 {
+		label, ended = "Failing", "failed"
+	}
+	r.a.Conclude(engine.Degraded, label, "% % at %, and no order has completed since", p.name(), ended, step.service()).Citing(r.outcome(p))
+	r.a.Explain("An order is canceled unless each service reports success for its step before the attempts run out.")
+	r.becauseBegun(p)
+	r.becauseTurned(p)
+	r.becauseEnded(p)
 }
 
 // explainOutage reports whether a customer can't be served although no order has stalled, and if so says why.
 func (r *report) explainOutage() bool {
 	a := r.a
 	for step := Ordering; step <= Shipping; step++ {
-		missing := r.obstruction(r.caller(step), step)
-		if missing == 0 {
+		o := r.obstruction(r.caller(step), step)
+		if o.service == 0 {
 			continue
 		}
-		condition := r.condition(missing, r.caller(step))
-		if r.stopped(missing) {
-			a.Conclude(engine.Degraded, "Unavailable", "No new order can complete while % %", missing.subject(), condition)
-			a.Explain("Every order needs %, which has no replica.", missing.subject())
+		if r.runs(o.service.at()) {
+			a.Conclude(engine.Degraded, "Cut off", "No new order can complete while %", strings.TrimSuffix(o.clause, " from every other service")).Citing(o.claims...)
+			a.Explain("% is running, but every order needs a link that delivers nothing.", o.service.title())
 		} else {
-			a.Conclude(engine.Degraded, "Cut off", "No new order can complete while % is cut off", missing.subject())
-			a.Explain("It is running, but every order needs a link that is cut.")
+			a.Conclude(engine.Degraded, "Unavailable", "No new order can complete while %", o.clause)
+			a.Explain("Every order needs %, which has no replica.", o.service.subject())
 		}
-		r.mentionOthers(missing)
-		r.becauseEnded(r.lastEnded())
-		r.becauseWaiting(r.overdue(0))
-		a.Because(a.Past.Present(), stepEnd(missing), "% %", missing.title(), condition)
+		r.mentionOthers(o.service)
+		r.becauseWaiting(r.OfRole("customer")...)
+		a.Because(a.Past.Present(), stepEnd(o.service), "%", strings.ToUpper(o.clause[:1])+o.clause[1:]).Citing(o.claims...)
 		return true
 	}
-	for _, id := range r.OfRole("customer") {
-		if cause.Runs(r.Snapshot, id) && r.isCut(id, Ordering.at()) {
-			a.Conclude(engine.Degraded, "Customer cut off", "% cannot reach the Order service", id)
-			a.Explain("The services can reach each other, so an order that they have accepted still finishes.")
-			r.becauseEnded(r.lastEnded())
-			r.becauseWaiting(r.overdue(0))
-			a.Because(a.Past.Present(), engine.At(id), "No response can reach %", id)
-			return true
-		}
-	}
-	limit := 2*r.patience() + r.params.Reread
-	called := r.overdue(limit)
-	own := func(m engine.Moment) bool { return r.progressOf(Order{N: uint32(m.N)}).Customer == called.Node }
-	if !called.Happened() || r.Since(cmp.Or(r.memos.From(called).Last(own), called)) < limit { // a slow order is no lost response
+	return slices.ContainsFunc(r.OfRole("customer"), r.explainUnserved)
+}
+
+// explainUnserved reports whether a running customer is cut off or has waited too long, and if so says that.
+func (r *report) explainUnserved(id engine.NodeID) bool {
+	a, n1, present := r.a, Ordering.at(), r.Past.Present()
+	if !r.runs(id) || !r.isActive(id) && slices.ContainsFunc(r.OfRole("customer"), r.isActive) {
 		return false
 	}
-	a.Conclude(engine.Degraded, "No response", "% has been waiting for a response since %", called.Node, called.At)
-	r.becauseWaiting(called)
-	a.Because(a.Past.Present(), engine.At(called.Node), "% is still retrying", called.Node)
+	if !r.Connected(id, n1) {
+		if claim := r.unreachable(id, n1); r.Links.Passes(id, n1) {
+			a.Conclude(engine.Degraded, "Customer cut off", "The Order service cannot reach %", id).Citing(claim)
+		} else {
+			a.Conclude(engine.Degraded, "Customer cut off", "% cannot reach the Order service", id).Citing(claim)
+		}
+		a.Explain("An order that has been accepted needs no customer, but its outcome and new orders need this link.")
+		r.becauseWaiting(id)
+		a.Because(present, engine.At(id), "% is still cut off from the Order service", id).Citing(r.unreachable(id, n1))
+		return true
+	}
+	sent := r.openRequest(id)
+	if len(sent) == 0 {
+		return false
+	}
+	// A slow order is no lost response, and one lost message costs only a retry.
+	moved := r.memos.From(sent[0]).Last(func(m engine.Moment) bool { return advances(m) && r.orderOf(m).Customer == id })
+	if r.Since(cmp.Or(moved, sent[0])) < r.patience()+r.params.Retry/2+r.params.Reread {
+		return false
+	}
+	a.Conclude(engine.Degraded, "No response", "% has been waiting for a response since %", id, sent[0].At)
+	a.Explain("A customer sends one request at a time, so it places no new order meanwhile.")
+	r.becauseWaiting(id)
+	if len(sent) > 1 {
+		a.Because(present, engine.At(id), "% has resent the request, and is still waiting", id).Citing(resent(sent))
+	} else {
+		a.Because(present, engine.At(id), "% is still waiting", id)
+	}
 	return true
 }
 
-// overdue returns the call of an operation that a running customer has had open for some time.
-func (r *report) overdue(after engine.Duration) engine.Moment {
-	for op := range r.Recent(judgedMax) {
-		called, open := r.Past.Called(op.ID), !op.Acknowledged() && !op.Failed()
-		if open && r.Since(called) >= after && r.Member(op.Client).Outside && !cause.Abandoned(r.Snapshot, op) {
-			return called
-		}
+// openRequest returns the sendings of the request for which a customer is waiting.
+func (r *report) openRequest(id engine.NodeID) engine.Moments {
+	c, up := engine.Find[*customer](r.Running, id)
+	if !up || c.wish == nothing {
+		return nil
 	}
-	return engine.Moment{}
+	_, request := c.request()
+	return r.sendings(c.op, request)
 }
 
-func (r *report) becauseWaiting(called engine.Moment) {
-	r.a.Because(called, "", "% sends a request, which gets no response", called.Node)
+// isActive reports whether a customer runs and sends requests. A closed-loop load ends when a crash takes its request.
+func (r *report) isActive(id engine.NodeID) bool {
+	if !r.runs(id) {
+		return false
+	}
+	if len(r.openRequest(id)) > 0 {
+		return true
+	}
+	for op := range r.Recent(judgedMax) {
+		if op.Client == id {
+			return op.Out != nil
+		}
+	}
+	return false
+}
+
+// becauseWaiting adds the open request of the first running customer that has one, or else the end of the last order.
+func (r *report) becauseWaiting(customers ...engine.NodeID) {
+	for _, id := range customers {
+		sent := r.openRequest(id).First(nil)
+		if !sent.Happened() || !r.runs(id) {
+			continue
+		}
+		if claim, silent := r.silence(sent, r.Past.Present()); silent {
+			r.a.Because(sent, "", "% sends %, and has had no response since", id, engine.KindOf(sent.Value)).Citing(claim)
+		} else {
+			r.a.Because(sent, "", "% sends %, and that request is still open", id, engine.KindOf(sent.Value))
+		}
+		return
+	}
+	r.becauseMarked(r.lastEnded())
 }

@@ -39,7 +39,7 @@ func TestAnswers(t *testing.T) {
 		{"", "Fill the truck,Empty the truck", engine.Good, "so the Order service undid the earlier steps", "$0"},
 		{"", "Kill Shipping", engine.Degraded, "o3 is charged, and its refund waits for Shipping", "$40"},
 		{"", "Kill order service", engine.Degraded, "Nothing is locked, but c1 has paid $40 for an undecided order", "$40"},
-		{events, "Kill order service", engine.Degraded, "on their own, but c1 has not heard", "$0"},
+		{events, "Kill order service", engine.Degraded, "on their own, but it is not confirmed", "$0"},
 		{"", "Kill order service,Restart services", engine.Good, "resumed o3 from its saga log and completed it", "$0"},
 		{"", "Pause Payment", engine.Good, "Payment timed out but did charge the card, so the step was undone", "$0"},
 		{"", "Cancel an order", engine.Degraded, "o3 was refunded, but its parcel could not be recalled", "$0"},

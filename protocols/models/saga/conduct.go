@@ -49,7 +49,11 @@ func (s *orders) hear(from engine.NodeID, e Reply, now int, out *engine.Out) {
 		return
 	}
 	if e.Says == Failed {
-		out.Note("% reports a transient failure for %, so % will retry.", from, j.Order.name(), s.ID)
+		if s.lastAttempt(j) {
+			out.Note("% reports a transient failure for %, and % has no attempts left.", from, j.Order.name(), s.ID)
+		} else {
+			out.Note("% reports a transient failure for %, so % will retry.", from, j.Order.name(), s.ID)
+		}
 		return
 	}
 	t := &j.Times[len(j.Times)-1]
@@ -85,13 +89,18 @@ func (s *orders) rejected(j *job, by engine.NodeID, now int, out *engine.Out) {
 	s.amend(j, j.At-1, now, out)
 }
 
+// lastAttempt reports whether the protocol gives up on the step at hand unless this attempt succeeds.
+func (s *orders) lastAttempt(j *job) bool {
+	return j.Phase == doing && j.At < Confirming && s.Params.Tries > 0 && j.Tries >= s.Params.Tries
+}
+
 // onTimeout decides what to do when a response is overdue. A compensation or a confirmation is always retried.
 func (s *orders) onTimeout(j *job, out *engine.Out) string {
 	if j.Phase != doing || j.At >= Confirming {
 		return optRetry
 	}
 	own := optRetry
-	if s.Params.Tries > 0 && j.Tries >= s.Params.Tries {
+	if s.lastAttempt(j) {
 		own = optCompensate
 	}
 	return decide(out, timeoutDecision, j.Order, own, j.wordTimeout)
@@ -109,11 +118,11 @@ func (s *orders) insist(n uint32, now int, out *engine.Out) {
 		out.Note("% gives up on the % for % after %. The step may have succeeded, so it must be compensated too.", s.ID, j.At.String(), j.Order.name(), say.Count(j.Tries, "attempt", "attempts"))
 		out.Chapter("Compensation begins")
 		remember(out, memoGaveUp, j.Order)
-		j.Why = j.At.at().String() + " did not respond"
+		j.Why = j.At.at().String() + outOfAttempts
 		s.amend(j, j.At, now, out)
 	case optAbandon:
 		out.Note("% assumes that the % for % failed, and does not compensate that step.", s.ID, j.At.String(), j.Order.name())
-		j.Why = j.At.at().String() + " did not respond"
+		j.Why = j.At.at().String() + outOfAttempts
 		s.amend(j, j.At-1, now, out)
 	case optContinue:
 		out.Note("% assumes that the % for % succeeded, and carries on.", s.ID, j.At.String(), j.Order.name())

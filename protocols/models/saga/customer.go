@@ -60,22 +60,26 @@ func (c *customer) want(w wish, op engine.OpID, out *engine.Out) {
 	c.ask(out)
 }
 
-func (c *customer) ask(out *engine.Out) {
+// request returns the message for what the customer waits for, and its receiver.
+func (c *customer) request() (to engine.NodeID, message any) {
 	switch c.wish {
 	case buying:
-		out.Send(Ordering.at(), PlaceOrder{c.op})
+		return Ordering.at(), PlaceOrder{c.op}
 	case cancelling:
-		out.Send(Ordering.at(), CancelOrder{c.last})
-	default:
-		out.Send(Reserving.at(), StockRequest{c.op})
+		return Ordering.at(), CancelOrder{c.last}
 	}
+	return Reserving.at(), StockRequest{c.op}
+}
+
+func (c *customer) ask(out *engine.Out) {
+	out.Send(c.request())
 	out.SetTimer(retry{}, c.Params.Retry)
 }
 
 func (c *customer) over(e OrderOver, out *engine.Out) {
 	switch {
 	case c.wish == buying && e.Op == c.op && e.Cancelled:
-		out.Note("% learns that its order was canceled: %.", c.ID, e.Why)
+		out.Note("% learns that its order was canceled: %.", c.ID, reason(e.Why))
 		c.close(Cancelled{e.Why}, out)
 	case c.wish == buying && e.Op == c.op:
 		out.Note("% learns that its chair has shipped.", c.ID)

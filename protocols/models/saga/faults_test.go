@@ -62,6 +62,12 @@ run 100ms
 `, "n1 has no record of o1")
 }
 
+func TestErrorsAreNotNarratedAsSilence(t *testing.T) {
+	const text = "cluster saga tries=2 seed=1\ncommand n2 fail times=2\ncommand c1 buy\nrun 2s\n"
+	scenariotest.Says(t, &Protocol, text, "n2 reports a transient failure for o1, and n1 has no attempts left.")
+	scenariotest.Says(t, &Protocol, text, "c1 learns that its order was canceled: every request to n2 failed or timed out.")
+}
+
 func TestAddingToTheFixedMembershipIsRefused(t *testing.T) {
 	runtest.RefusesToAdd(t, &Protocol, "orders", "payment", "inventory", "shipping")
 }

@@ -111,6 +111,9 @@ func (s *orders) Step(in engine.Input, out *engine.Out) {
 // start takes up what a crash interrupted: each order whose end is not in the log.
 func (s *orders) start(e engine.Start, now int, out *engine.Out) {
 	s.load(e.Disk)
+	if e.LostDisk {
+		out.Remember(wipedTopic, "", 0)
+	}
 	if len(s.Jobs) > 0 {
 		s.base = lives.Began(int(s.Jobs[0].Order.N))
 	} else if e.LostDisk {
@@ -253,7 +256,7 @@ func (s *orders) end(j *job, p phase, out *engine.Out) {
 			out.Chapter("Order % completes", j.Order.name())
 		}
 	} else {
-		out.Note("% marks % as canceled: %.", s.ID, j.Order.name(), j.Why)
+		out.Note("% marks % as canceled: %.", s.ID, j.Order.name(), reason(j.Why))
 		out.Chapter("Order % is canceled", j.Order.name())
 	}
 	out.CancelTimer(again{j.Order.N})

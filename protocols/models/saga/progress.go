@@ -13,6 +13,9 @@ import (
 // memoTopic is the topic under which nodes remember what happens to an order. A memo's N is the order's number.
 const memoTopic = "order"
 
+// wipedTopic is the topic under which a service remembers that it starts without the records that it had.
+const wipedTopic = "wiped"
+
 // The texts of memos.
 const (
 	memoPlaced      = "placed"
@@ -69,6 +72,7 @@ func (v *overview) progressOf(o Order) *progress {
 	for step := Paying; step <= Shipping; step++ {
 		if i, ok := v.books[step].find(o.N); ok {
 			p.deeds[step] = v.books[step].Deeds[i]
+			p.Order = p.deeds[step].Order
 		}
 	}
 	return p
@@ -162,12 +166,6 @@ func (v *overview) memo(p *progress, text string, step Step) engine.Moment {
 		}
 	}
 	return engine.Moment{}
-}
-
-// stopped reports whether the service for a step is down or paused.
-func (v *overview) stopped(step Step) bool {
-	m := v.Member(step.at())
-	return m.Down || m.Paused
 }
 
 // service returns the name of the service that performs a step.

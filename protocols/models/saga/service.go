@@ -86,6 +86,7 @@ func (s *service) start(e engine.Start, out *engine.Out) {
 func (s *service) back(had bool, out *engine.Out) {
 	switch {
 	case !had:
+		out.Remember(wipedTopic, "", 0)
 		out.Note("% restarts with an empty disk and has no record of any order.", s.ID)
 	case len(s.Outbox) > 0:
 		s.Outbox.waits(s.ID, out)
