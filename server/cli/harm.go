@@ -1,7 +1,9 @@
 package cli
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 
 	"quorumlab/protocols/engine"
@@ -56,9 +58,14 @@ func harmReport(r *scenario.Result) string {
 // differences explains where the output's violations and the counters seem to contradict each other. The output lists no invariant
 // that holds, so only those that are violated need it.
 func differences(w *sim.World) (lines []string) {
-	for _, d := range w.Differences(w.Judge(), w.Harms()) {
-		if d.Violated && d.Why != "" {
-			lines = append(lines, sim.InvariantWord(d.Invariant)+" is violated, but its counter is 0. "+d.Why)
+	states := w.Judge()
+	for _, h := range w.Harms() {
+		for _, d := range w.Differences(states, []sim.HarmCount{h}) {
+			if !d.Violated || d.Why == "" {
+				continue
+			}
+			state := states[slices.IndexFunc(states, func(s sim.InvariantState) bool { return s.Name == d.Invariant })]
+			lines = append(lines, fmt.Sprintf("The invariant “%s” is violated, but no %s are counted. %s", cmp.Or(state.Title, state.Name), h.Kind.Title(), d.Why))
 		}
 	}
 	return lines

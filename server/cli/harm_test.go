@@ -64,7 +64,7 @@ func TestASearchDoesNotCountAWriteWhoseCopyIsInFlight(t *testing.T) {
 }
 
 func TestRunSaysWhyAViolationIsNotCounted(t *testing.T) {
-	const want = "\npaid-as-asked is violated, but its counter is 0. A forged payment repeats no request"
+	const want = "” is violated, but no duplicate writes are counted. A forged payment repeats no request"
 	_, stdout, stderr := runText(t, "cluster security channel=tls token=none\ncommand x1 forge 100 at=payments\nrun 1s\n")
 	if !strings.Contains(stdout, want) {
 		t.Errorf("want %q, got %q,\n%s", want, stderr, stdout)
