@@ -60,6 +60,9 @@ func steeringClause(line string) string {
 		if strings.HasSuffix(line, " off") {
 			return node + " runs by itself again"
 		}
+		if patience, err := engine.ParseDuration(valueOf(line, "patience")); err == nil {
+			return node + " is driven by hand, so each message and timer waits " + patience.Readable()
+		}
 		return node + " is driven by hand, so its messages and timers wait"
 	case "deliver":
 		return phrase.Message(node) + " is delivered by hand"

@@ -110,7 +110,8 @@ func TestAFaultIsOverOnlyAfterItsWholeRepair(t *testing.T) {
 		"manual n1 on; run 1s; manual n1 off":                         true,
 		"pause n1 for=1s; run 1s":                                     true,
 		"set loss=1%":                                                 false,
-		"add server":                                                  false,
+		`chapter "Power" incident=power; crash n1; restart n1`:        true,
+		"add server": false,
 	} {
 		run, w := play(t, lines+"; run 1s")
 		if got := run.Over(0, w.Now()); got != want {

@@ -13,7 +13,7 @@ func (r *Run) pair() {
 	for i := range r.Changes {
 		c := &r.Changes[i]
 		if !c.Repair {
-			c.open = slices.DeleteFunc(slices.Clone(WithoutInternalHolds(c.Lines)), func(line string) bool { return !lasts(line) })
+			c.open = leftOpen(c.Lines)
 		}
 		for j := range r.Changes[:i] {
 			if r.Changes[j].endWith(c) && c.Repair {
@@ -23,13 +23,23 @@ func (r *Run) pair() {
 	}
 }
 
+// leftOpen returns the lines of one change whose faults outlast it. An incident can crash a node and restart it at once.
+func leftOpen(lines []string) (open []string) {
+	for i, line := range lines {
+		if lasts(line) && !endedBy(line, lines[i+1:], false) {
+			open = append(open, line)
+		}
+	}
+	return open
+}
+
 // endWith closes the lines of a fault that a later change ends, and reports whether it ends any, wholly or in part.
 func (c *Change) endWith(later *Change) (ended bool) {
 	c.open = slices.DeleteFunc(c.open, func(line string) bool {
 		if c.expired(line, later.At) {
 			return false
 		}
-		whole := slices.ContainsFunc(later.Lines, func(other string) bool { return ends(other, line, later.Repair) })
+		whole := endedBy(line, later.Lines, later.Repair)
 		inPart := later.Repair && verbOf(later.Lines[0]) == "heal" && (verbOf(line) == "isolate" || verbOf(line) == "partition")
 		ended = ended || whole || inPart
 		return whole
@@ -56,8 +66,8 @@ func (r *Run) Lasts(fault int, at engine.Time) bool {
 // operator's command.
 func (r *Run) Over(fault int, at engine.Time) bool {
 	c := &r.Changes[fault]
-	_, load := c.Command.(sim.Load)
-	canEnd := c.Request && !load || slices.ContainsFunc(c.Lines, lasts) || slices.ContainsFunc(c.Lines, isBrief)
+	load, repeats := c.Command.(sim.Load)
+	canEnd := c.Request && (!repeats || 0 < load.Until && load.Until < at) || slices.ContainsFunc(c.Lines, lasts) || slices.ContainsFunc(c.Lines, isBrief)
 	return canEnd && c.At < at && !r.Lasts(fault, at)
 }
 
@@ -78,9 +88,16 @@ func lasts(line string) bool {
 	return slices.Contains([]string{"crash", "lose", "remove", "pause", "cut", "isolate", "partition", "hold", "slow", "skew", "link", "fail", "manual"}, verbOf(line))
 }
 
-// isBrief reports whether a line concerns one message or timer, or only chance.
+// isBrief reports whether a line concerns one message, timer or decision, or only chance.
 func isBrief(line string) bool {
-	return slices.Contains([]string{"drop", "duplicate", "delay", "deliver", "fire", "choose", "reseed"}, verbOf(line))
+	return slices.Contains([]string{"drop", "duplicate", "delay", "deliver", "fire", "decide", "choose", "reseed"}, verbOf(line))
+}
+
+// endedBy reports whether one of some later lines ends a fault. isRepair says that they all restore something.
+func endedBy(fault string, later []string, isRepair bool) bool {
+	return slices.ContainsFunc(later, func(line string) bool {
+		return ends(line, fault, isRepair || engine.IsRepair(engine.Moment{Name: verbOf(line)}))
+	})
 }
 
 // ends reports whether a later line ends the whole fault of another. A crash ends a pause too.
