@@ -45,7 +45,7 @@ func (o *oracle) accountOf(card *outcome) account {
 			continue
 		}
 		a.named |= 1 << i
-		byTitle := o.moves[i].Chapter != "" && strings.HasPrefix(s.Text, o.moves[i].Chapter)
+		byTitle := o.moves[i].Chapter != "" && strings.HasPrefix(s.Text, o.moves[i].Chapter+".")
 		if (e.Kind == sim.KindAction || byTitle) && !aside.MatchString(s.Text) {
 			a.blamed |= 1 << i
 		}

@@ -3,6 +3,8 @@ package answer_test
 import (
 	"regexp"
 	"slices"
+
+	"quorumlab/protocols/engine"
 )
 
 // fixShifts is at how many other moments and seeds the oracle tries a fix.
@@ -60,6 +62,9 @@ func (o *oracle) recurs(r *replayed) bool {
 	}
 	if k := o.own().harm.worst(); k >= 0 {
 		return r.harm[k] > 0
+	}
+	if o.own().answer.Verdict == engine.Broken { // a fix may contain a failure, and leave some clients without service
+		return r.answer.Verdict == engine.Broken
 	}
 	return o.hasTrouble(r)
 }
