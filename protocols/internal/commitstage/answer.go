@@ -2,7 +2,6 @@ package commitstage
 
 import (
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/internal/callers"
 	"quorumlab/protocols/kit/bank"
 )
 
@@ -18,7 +17,7 @@ const recent = 64
 // Answer says whether the participants agree, and whether any of them is blocked.
 func (p Protocol) Answer(a *engine.Answer) {
 	r := p.read(&a.Snapshot)
-	if r.focus != nil && r.coordinator.ID != 0 {
+	if r.focus != nil {
 		r.conclude(a)
 	}
 	r.count(a)
@@ -37,14 +36,14 @@ func (r *run) conclude(a *engine.Answer) {
 		r.becauseBegun(a, r.focus)
 	case finished == nil:
 		r.explainOutcome(a, r.focus)
-	case callers.AllStopped(a):
-		id := r.OfRole("client")[0]
-		a.Conclude(engine.Good, either(r.runs(id), "Client idle", "Client stopped"), "No client is sending requests, so no new transfer begins")
-		a.Explain("A transaction needs no client once it has begun: % % at every participant.", finished.name, r.outcome(finished))
+	case r.clientsStopped():
+		id := r.clients()[0]
+		a.Conclude(engine.Good, "Client stopped", "No client is sending requests, so no new transfer begins")
+		a.Explain("A transaction needs no client once it has begun: % %%.", finished.name, r.outcome(finished), r.everywhere(finished)).
+			Citing(r.claimFinished(finished)...)
 		r.becauseBegun(a, finished)
 		r.becauseReleased(a, finished)
-		a.Because(r.Past.Present(), engine.At(id), "% %", id,
-			either(r.runs(id), "has sent nothing since it restarted", r.condition(id)+", and sends nothing"))
+		a.Because(r.Past.Present(), engine.At(id), "% %, and sends nothing", id, r.condition(id))
 	case !r.explainRecovery(a):
 		r.explainOutcome(a, finished)
 	}
@@ -66,9 +65,9 @@ func (r *run) isFinished(t *tx) bool { return r.outcome(t) != "" && len(r.doubte
 func (r *run) explainOutcome(a *engine.Answer, t *tx) {
 	n1, outcome := bank.CoordinatorID(), r.outcome(t)
 	if r.isFinished(t) {
-		a.Conclude(engine.Good, "Atomic", "% % at every participant", t.name, outcome)
+		a.Conclude(engine.Good, "Atomic", "% %%", t.name, outcome, r.everywhere(t)).Citing(r.claimFinished(t)...)
 	} else {
-		a.Conclude(engine.Good, "In progress", "% %, and the participants are learning that", t.name, outcome)
+		a.Conclude(engine.Good, "In progress", "% %, and the participants are learning that", t.name, outcome).Citing(r.claimOutcome(t))
 	}
 	r.becauseBegun(a, t)
 	switch guess := r.guess(t); {
@@ -82,7 +81,8 @@ func (r *run) explainOutcome(a *engine.Answer, t *tx) {
 	default:
 		a.Explain("Every participant had voted yes.")
 		r.becauseVoted(a, t, t.participants())
-		a.Because(r.written(t).First(wrote(bank.Committing, n1)), r.atLog(n1, t), "% decides to commit", n1)
+		decided := r.decided(t)
+		a.Because(decided, r.atLog(n1, t), "% decides to commit", n1).Citing(claimStep(t, decided))
 	}
 	r.becauseReleased(a, t)
 }

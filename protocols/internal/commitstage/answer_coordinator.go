@@ -4,39 +4,59 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/kit/bank"
 )
 
-// explainWithoutCoordinator is for a coordinator that is down, paused or cut off, and that no running participant is waiting for.
+// explainWithoutCoordinator is for a coordinator that is stopped or cut off, and that no running participant is waiting for.
 func (r *run) explainWithoutCoordinator(a *engine.Answer) {
-	n1, t := bank.CoordinatorID(), &r.txs[len(r.txs)-1]
-	gone, state, label := r.stoppedAt(n1), r.condition(n1), either(r.coordinator.Down, "Coordinator down", "Coordinator paused")
-	if r.runs(n1) {
-		gone, state, label = cause.Cut(r.Past.Actions(), n1, r.participants[0]), "is cut off", "Coordinator cut off"
+	n1, t, gone := bank.CoordinatorID(), &r.txs[len(r.txs)-1], r.lastWord()
+	unaided := func(t *tx) engine.Moment {
+		return r.written(t).From(gone).First(func(m engine.Moment) bool {
+			return settles(m) && r.informant(m) != n1 && r.Past.Heard(m.Node, n1, engine.Moment{Event: m.Event + 1}).Event != m.Event
+		})
 	}
-	settled := func(t *tx) engine.Moments { return r.written(t).From(gone) }
-	unaided := func(m engine.Moment) bool { return settles(m) && r.informant(m) != n1 }
-	if decided := r.newest(func(t *tx) bool { return settled(t).First(unaided).Happened() }); decided != nil {
-		r.explainTermination(a, decided, settled(decided).First(unaided), gone)
+	if decided := r.newest(func(t *tx) bool { return unaided(t).Happened() && len(r.voters(t)) > 0 }); decided != nil {
+		r.explainTermination(a, decided, unaided(decided), gone)
 		return
 	}
-	a.Conclude(engine.Degraded, label, "No new transaction can commit while the coordinator %", state)
-	if last := settled(t).Last(settles); last.Happened() && !r.runs(n1) {
+	label, state := r.coordinatorState()
+	a.Conclude(engine.Degraded, label, "No new transaction can commit % the coordinator %", either(r.coordinator.ID == 0, "now that", "while"), state).
+		Citing(r.claimApart(r.needed()...)...)
+	// The coordinator has not run since the last action on it, if it does not run now.
+	last, stop, decided := r.written(t).Last(settles), r.Past.Actions().Last(at(n1)), r.decided(t)
+	inDoubt := slices.ContainsFunc(r.participants, func(id engine.NodeID) bool { return r.runs(id) && len(r.keeper(id).Doubts) > 0 })
+	if !r.runs(n1) && !inDoubt && r.informant(last) == n1 && decided.Happened() && last.Event > stop.Event {
 		message := either(verb(last) == "commit", "Commit", "Abort")
 		a.Explain("% had already sent % for %, so no running participant is in doubt.", n1, message, t.name)
-		a.Because(r.written(t).First(wrote(bank.Committing, n1)), r.atLog(n1, t), "% logs a commit record for %, and sends Commit", n1, t.name)
-		r.becauseAborted(a, t)
-		a.Because(last, r.atLog(last.Node, t), "%'s % still arrives, and % %s %", n1, message, last.Node, verb(last), t.name)
+		if r.becauseAborted(a, t); isOutcome(decided) {
+			a.Because(decided, r.atLog(n1, t), "% logs a commit record for %, and sends Commit", n1, t.name).Citing(claimStep(t, decided))
+		}
+		a.Because(last, r.atLog(last.Node, t), "%'s % still arrives, and % %s %", n1, message, last.Node, verb(last), t.name).Citing(claimStep(t, last))
 	} else {
-		if slices.ContainsFunc(r.participants, r.runs) {
+		if !inDoubt && slices.ContainsFunc(r.participants, r.runs) {
 			a.Explain("No running participant is in doubt.")
 		}
-		r.becauseLast(a, t)
+		r.becauseLast(a)
 	}
 	r.mentionStopped(a, r.focus)
 	r.mentionAbsent(a, r.focus)
-	a.Because(r.Past.Present(), engine.At(n1), "% %, and no other node can take its place", n1, state)
+	a.Because(r.Past.Present(), engine.At(n1), "% %, and no other node can take its place", n1, state).Citing(r.claimApart(r.needed()...)...)
+}
+
+// coordinatorState says why no participant can exchange messages with the coordinator.
+func (r *run) coordinatorState() (label, state string) {
+	if n1 := bank.CoordinatorID(); !r.runs(n1) {
+		return either(!r.isUp(n1), "Coordinator down", "Coordinator paused"), r.condition(n1)
+	}
+	return "Coordinator cut off", "is cut off"
+}
+
+// lastWord returns the coordinator's last step whose message a participant has handled. It has only an Event.
+func (r *run) lastWord() (last engine.Moment) {
+	for _, id := range r.participants {
+		last.Event = max(last.Event, r.Past.Heard(id, bank.CoordinatorID(), engine.Moment{Event: r.Past.Present().Event + 1}).N)
+	}
+	return last
 }
 
 // mentionStopped names the participants that are in doubt about a transaction, but down or paused.
@@ -48,11 +68,11 @@ func (r *run) mentionStopped(a *engine.Answer, t *tx) {
 
 // mentionAbsent names the participants that the coordinator would miss even if it were back, except those that mentionStopped names.
 func (r *run) mentionAbsent(a *engine.Answer, t *tx) {
-	absent := only(r.participants, func(id engine.NodeID) bool {
+	absent := only(r.needed(), func(id engine.NodeID) bool {
 		if !r.runs(id) {
 			return r.doubt(id, t) == nil
 		}
-		return !r.isCutOff() && cause.Cut(r.Past.Actions(), bank.CoordinatorID(), id).Happened()
+		return r.runs(bank.CoordinatorID()) && !r.isCutOff() && r.isApart(id)
 	})
 	if len(absent) > 0 {
 		a.Explain("% unavailable too.", subject(absent, "is", "are"))
@@ -62,35 +82,38 @@ func (r *run) mentionAbsent(a *engine.Answer, t *tx) {
 // explainTermination is for a transaction whose outcome a participant reached, in a step, while the coordinator was gone.
 func (r *run) explainTermination(a *engine.Answer, t *tx, step, gone engine.Moment) {
 	n1, how := bank.CoordinatorID(), r.decision(step)
-	allUp := len(only(t.participants(), r.isUp)) == len(t.participants())
-	deciders := either(allUp && r.isFinished(t), "The participants", "The running participants")
+	settlers := r.settlers(t)
+	deciders := either(len(settlers) == len(t.participants()), "The participants", "The running participants")
 	partly := r.written(t).First(func(m engine.Moment) bool { return settles(m) && r.informant(m) == n1 }).Happened()
-	if partly {
-		deciders = "Some participants"
+	if partly || len(settlers) < len(t.participants()) && !slices.Equal(settlers, only(t.participants(), r.runs)) {
+		deciders = who(only(settlers, func(id engine.NodeID) bool { return r.informant(r.written(t).Last(at(id))) != n1 }))
 	}
 	switch {
 	case how.N == guessed:
-		a.Conclude(engine.Degraded, "Unsafe guess", "% % % on a guess, without %", deciders, r.outcome(t), t.name, n1)
-		a.Explain("They agree only by luck: a node that they could not reach might have decided otherwise.")
+		a.Conclude(engine.Degraded, "Unsafe guess", "% % % on a guess, without %", deciders, r.outcome(t), t.name, n1).Citing(r.claimFinished(t)...)
+		a.Explain("The nodes agree only by luck: another might have decided otherwise.")
 	case r.informant(step) != 0:
-		a.Conclude(engine.Good, "Not blocked", "% learned from % that % %", step.Node, r.informant(step), t.name, r.outcome(t))
-		a.Explain("A participant that knows the outcome can pass it on. The longest doubt lasted %.", r.heldFor(t))
+		a.Conclude(engine.Good, "Not blocked", "% learned from % that % %", step.Node, r.informant(step), t.name, r.outcome(t)).
+			Citing(claimStep(t, step))
+		a.Explain("A participant that knows the outcome can pass it on. % kept accounts locked for up to %.", t.name, r.heldFor(t))
 	default:
-		a.Conclude(engine.Good, "Not blocked", "% % % without % and released their locks", deciders, r.outcome(t), t.name, n1)
+		a.Conclude(engine.Good, "Not blocked", "% % % without % and released % locks", deciders, r.outcome(t), t.name, n1,
+			either(deciders == step.Node.String(), "its", "their")).Citing(r.claimFinished(t)...)
 		if held := r.heldFor(t); held > 0 {
-			a.Explain("They were in doubt for up to %.", held)
+			a.Explain("% kept accounts locked for up to %.", t.name, held)
 		}
 	}
 	r.mentionStopped(a, t)
-	if how.N == assumed {
-		a.Explain("Deciding is safe only if every silent node really has crashed.")
+	if silence, silent := r.unheard(t, step, n1); how.N == assumed && silent {
+		a.Explain("Deciding is safe only if every silent node, such as %, really has crashed.", n1).Citing(silence)
 	}
 	if r.isNeeded(gone) {
 		a.Verdict, a.Label = engine.Degraded, either(how.N == guessed, a.Label, "No coordinator")
-		a.Explain("New transfers still need %, which %.", n1, either(r.runs(n1), "is cut off", r.condition(n1)))
+		_, state := r.coordinatorState()
+		a.Explain("New transfers still need %, which %.", n1, state).Citing(r.claimApart(r.needed()...)...)
 		r.mentionAbsent(a, t)
 	}
-	r.becauseVoted(a, t, r.having(t, bank.Preparing))
+	r.becauseVoted(a, t, r.voters(t))
 	if r.protocol == ThreePhase && !r.written(t).First(wrote(bank.Committing, n1)).Happened() {
 		sent := r.written(t).First(wrote(bank.Readying, n1)).Happened()
 		r.becauseCrashed(a, t, either(sent, "sends PreCommit, and crashes before it commits", "crashes before it sends PreCommit, so it cannot have committed"))

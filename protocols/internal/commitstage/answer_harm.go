@@ -1,6 +1,7 @@
 package commitstage
 
 import (
+	"cmp"
 	"slices"
 
 	"quorumlab/protocols/engine"
@@ -12,53 +13,66 @@ const committedTwice = "Committed twice"
 // explainHarm reports whether data is lost or wrong. It leaves rare kinds of harm to the page's general words.
 func (r *run) explainHarm(a *engine.Answer) bool {
 	_, drift, _ := r.totals(false)
-	wiped := only(r.participants, func(id engine.NodeID) bool { return r.lastAction("lose", id).Happened() })
+	wiped := only(r.participants, func(id engine.NodeID) bool {
+		return r.Past.Remembered("record").Before(r.lastAction("lose", id)).First(wrote(bank.Preparing, id)).Happened()
+	})
+	forgotten := r.newest(func(t *tx) bool { return r.forgottenCommit(t).Happened() && len(r.having(t, bank.Aborting)) > 0 })
 	switch first, again := r.repeated(); {
 	case r.isSplit(r.focus):
 		r.explainSplit(a, r.focus, drift)
 	case again != nil:
-		a.Conclude(engine.Broken, committedTwice, "% committed twice, so its money moved twice", again.name)
-		a.Explain("The coordinator recognizes a client's retry by a record on its disk.")
-		a.Because(r.written(first).First(isOutcome), "", "% commits, but its client gets no response", first.name)
-		a.Because(again.begun, "", "% has no record of %, so it takes the client's retry for a new transaction", again.begun.Node, again.name)
-		a.Because(r.written(again).First(isOutcome), "", "% commits a second time", again.name)
+		r.explainRepeat(a, first, again)
 	case drift == 0 && len(a.Lost)+len(a.Violations) == 0:
 		return false
-	case len(wiped) > 0:
+	case len(a.Lost) > 0 && drift == 0 && forgotten != nil:
+		r.explainLostDecision(a, forgotten)
+	case len(wiped) > 0 && (drift != 0 || len(a.Lost) > 0):
 		r.explainLostDisk(a, wiped, drift)
 	case drift != 0:
 		r.concludeDrift(a, drift)
-		a.Explain("Some participant's accounts do not reflect the transactions that committed.")
+		a.Explain("A transfer only moves money, so the total must never change.")
 		if t := r.newest(r.isGuessed); t != nil {
 			r.becauseDecided(a, t, r.guess(t))
 		}
 		a.Because(r.Past.Present(), "", "The balances no longer add up")
-	case len(a.Lost) > 0:
-		r.explainLostDecision(a)
-	case a.Violations.First(engine.Is("promise")).Happened():
+	case len(a.Lost) == 0 && a.Violations.First(engine.Is("promise")).Happened():
 		r.explainBrokenPromise(a)
 	}
 	return true
 }
 
-// repeated returns two committed transactions for one transfer: the last before the coordinator lost its disk, and the next.
+// repeated returns two transactions for one request, of which the first committed. The second committed too, or its abort is what the
+// client was told.
 func (r *run) repeated() (first, again *tx) {
-	for _, loss := range r.Past.Actions() {
-		if loss.Name != "lose" || loss.Node != bank.CoordinatorID() {
+	earlier := map[engine.OpID]*tx{}
+	for i := range r.txs {
+		t := &r.txs[i]
+		op := r.request(t)
+		if first := earlier[op]; op != 0 && first != nil && r.outcome(first) == "committed" {
+			if told := r.History.Op(op); r.outcome(t) == "committed" || told.Refused() {
+				return first, t
+			}
 			continue
 		}
-		i := slices.IndexFunc(r.txs, func(t tx) bool { return t.begun.Event > loss.Event })
-		if i < 1 {
-			continue
-		}
-		first, again = &r.txs[i-1], &r.txs[i]
-		retry := r.Past.Handled(bank.TransferRequest{}).From(again.begun).First(nil)
-		isRetry := first.name == again.name && retry.Event == again.begun.Event
-		if isRetry && r.outcome(first) == "committed" && r.outcome(again) == "committed" {
-			return first, again
-		}
+		earlier[op] = t
 	}
 	return nil, nil
+}
+
+// explainRepeat is for a request that the coordinator ran again, because it had lost its record of the first time.
+func (r *run) explainRepeat(a *engine.Answer, first, again *tx) {
+	c, commit := r.callOf(r.History.Op(r.request(first))), r.written(first).First(isOutcome)
+	if r.outcome(again) == "committed" {
+		a.Conclude(engine.Broken, committedTwice, "% committed twice, so its money moved twice", again.name).Citing(r.claimOutcome(first), r.claimOutcome(again))
+		second := r.written(again).First(isOutcome)
+		a.Because(second, "", "% commits a second time", again.name).Citing(claimStep(again, second))
+	} else {
+		a.Conclude(engine.Broken, "Wrong response", "% committed, but % was told that it aborted", first.name, c.Client).Citing(r.claimOutcome(first))
+		a.Because(r.Past.Returned(c.ID), engine.At(c.Client), "% learns that this second transaction aborted", c.Client)
+	}
+	a.Explain("The coordinator recognizes a client's retry only by a record on its disk.")
+	a.Because(commit, "", "% commits %", commit.Node, first.name).Citing(claimStep(first, commit))
+	a.Because(again.begun, "", "% has no record of %, so it takes another copy of the request for a new transaction", again.begun.Node, again.name)
 }
 
 func (r *run) concludeDrift(a *engine.Answer, drift int64) {
@@ -73,29 +87,31 @@ func (r *run) explainLostDisk(a *engine.Answer, wiped []engine.NodeID, drift int
 		r.concludeDrift(a, drift)
 		a.Label = "Wrong balances" // whether money is lost or created depends only on the moment
 	} else {
-		a.Conclude(engine.Broken, "Data lost", "% no record of transfers that had committed", subject(wiped, "has", "have"))
+		a.Conclude(engine.Broken, "Data lost", "% no record of transfers that had committed", subject(wiped, "has", "have")).
+			Citing(engine.Claim{Kind: engine.ClaimsCommitted, Op: a.Lost[0].Op, At: r.Past.Present()})
 	}
 	a.Explain("% lost %. Atomic commit makes the participants agree, but it does not replicate their accounts.",
 		who(wiped), either(len(wiped) == 1, "its disk", "their disks"))
 	lost := r.lastAction("lose", id)
 	commit := func(t *tx) engine.Moment { return r.written(t).Before(lost).Last(wrote(bank.Committing, id)) }
 	if t := r.newest(func(t *tx) bool { return commit(t).Happened() }); t != nil {
-		a.Because(commit(t), "", "% commits %, and has the only copy of its new balance", id, t.name)
+		a.Because(commit(t), "", "% commits %, and has the only copy of its new balance", id, t.name).Citing(claimStep(t, commit(t)))
+	} else if t := r.newest(func(t *tx) bool { return r.doubtBegan(id, t).Happened() && t.begun.Event < lost.Event }); t != nil {
+		r.becauseVoted(a, t, []engine.NodeID{id})
 	}
 	a.Because(r.Past.Present(), engine.At(id), "% %", id,
 		either(r.node(id) == nil, "has no accounts left", "has started over from its initial balances"))
 }
 
 // explainLostDecision is for a transaction whose commit only the coordinator knew of, and has forgotten.
-func (r *run) explainLostDecision(a *engine.Answer) {
-	t := r.newest(func(t *tx) bool { return r.forgottenCommit(t).Happened() && r.outcome(t) == "aborted" })
-	if t == nil {
-		return
+func (r *run) explainLostDecision(a *engine.Answer, t *tx) {
+	n1, commit := bank.CoordinatorID(), r.forgottenCommit(t)
+	a.Conclude(engine.Broken, "Decision lost", "% committed %, but lost that decision, and it aborted", n1, t.name).
+		Citing(append(r.claimUnaware(t, t.participants()...), claimStep(t, commit))...)
+	if op := cmp.Or(r.request(t), a.Lost[0].Op); r.Past.Returned(op).Happened() {
+		a.Explain("The transfer was acknowledged, but no money has moved.").Citing(engine.Claim{Kind: engine.ClaimsAcknowledged, Op: op, At: r.Past.Present()})
 	}
-	n1 := bank.CoordinatorID()
-	a.Conclude(engine.Broken, "Decision lost", "% committed %, but lost that decision, and it aborted", n1, t.name)
-	a.Explain("The transfer was acknowledged, but no money has moved.")
-	a.Because(r.forgottenCommit(t), "", "% decides to commit %", n1, t.name)
+	a.Because(commit, "", "% decides to commit %", n1, t.name).Citing(claimStep(t, commit))
 	r.becauseDecided(a, t, r.written(t).First(wrote(bank.Aborting, t.participants()...)))
 }
 
@@ -108,7 +124,7 @@ func (r *run) explainBrokenPromise(a *engine.Answer) {
 	guess := r.guess(t)
 	a.Conclude(engine.Broken, "Unilateral abort", "% aborted % on its own, although it had voted yes", guess.Node, t.name)
 	a.Explain("% had not aborted it, and was free to commit once it had every vote.", bank.CoordinatorID())
-	r.becauseVoted(a, t, r.having(t, bank.Preparing))
+	r.becauseVoted(a, t, r.voters(t))
 	r.becauseDecided(a, t, guess)
 }
 
@@ -123,18 +139,23 @@ func (r *run) forgottenCommit(t *tx) engine.Moment {
 // explainSplit is for a transaction that one node has committed and another has aborted.
 func (r *run) explainSplit(a *engine.Answer, t *tx, drift int64) {
 	n1, committed, aborted, steps := bank.CoordinatorID(), r.having(t, bank.Committing), r.having(t, bank.Aborting), r.written(t)
+	commit, abort := steps.First(wrote(bank.Committing, committed...)), steps.First(wrote(bank.Aborting, aborted...))
 	if committed[0] == n1 && aborted[0] == n1 {
-		a.Conclude(engine.Broken, "Decision reversed", "% committed %, but % then aborted it", who(committed), t.name, who(aborted))
+		a.Conclude(engine.Broken, "Decision reversed", "% committed %, but % then aborted it", who(committed), t.name, who(aborted)).Citing(claimStep(t, commit))
 	} else {
-		a.Conclude(engine.Broken, "Split decision", "% committed %, but % aborted it", who(committed), t.name, who(aborted))
+		a.Conclude(engine.Broken, "Split decision", "% committed %, but % aborted it", who(committed), t.name, who(aborted)).
+			Citing(r.claimEach(t, slices.Concat(committed, aborted))...)
 	}
 	if drift != 0 {
 		a.Explain("% %.", r.amount(max(drift, -drift)), either(drift < 0, "has vanished", "has appeared from nowhere"))
 	}
-	commit, abort := steps.First(wrote(bank.Committing, committed...)), steps.First(wrote(bank.Aborting, aborted...))
-	switch {
-	case r.decision(commit).N == assumed && r.decision(abort).N == assumed:
-		a.Explain("Each side took the other's silence for a crash, and decided alone. 2PC would wait.")
+	ofAborter, aborterSilent := r.unheard(t, commit, abort.Node)
+	ofCommitter, committerSilent := r.unheard(t, abort, commit.Node)
+	switch alone := r.decision(commit).N == assumed && r.decision(abort).N == assumed; {
+	case alone && aborterSilent && committerSilent:
+		a.Explain("Each side took the other's silence for a crash, and decided alone. 2PC would wait.").Citing(ofAborter, ofCommitter)
+	case alone:
+		a.Explain("Each side decided alone after a timeout. 2PC would wait.")
 	case r.informant(abort) == n1 && len(r.records(n1, t)) == 0 && r.lastAction("restart", n1).Event > t.begun.Event:
 		a.Explain("% restarted with no record of %, so it presumed an abort.", n1, t.name)
 	case drift == 0:
@@ -144,7 +165,7 @@ func (r *run) explainSplit(a *engine.Answer, t *tx, drift int64) {
 	if len(ready) > 0 && !slices.Equal(ready, t.participants()) {
 		a.Because(steps.Last(wrote(bank.Readying, ready...)), engine.At(ready[0]).Row(voteRow(t)), "Only % PreCommit", subject(ready, "logs", "log"))
 	} else {
-		r.becauseVoted(a, t, r.having(t, bank.Preparing))
+		r.becauseVoted(a, t, r.voters(t))
 	}
 	r.becauseDecided(a, t, commit)
 	r.becauseDecided(a, t, abort)

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/kit/bank"
 )
 
@@ -18,25 +17,25 @@ func (r *run) count(a *engine.Answer) {
 			if m := r.doubtBegan(id, r.tx(d.ID)); !voted.Happened() || m.Happened() && m.Event < voted.Event {
 				voted = m
 			}
-			stuck = stuck || d.Asked || r.isApart(id)
+			stuck = stuck || r.isStuck(id, r.tx(d.ID))
 		}
 	}
-	committed, longest := r.tally()
+	committed, requested, held := r.committed(), r.requested(), longest(r.waits(r.Past.Remembered("record"))).length()
 	a.Count("In doubt", "%", doubters).Noting("of % %", len(r.participants), either(len(r.participants) == 1, "participant", "participants")).
 		When(stuck, engine.Degraded)
-	if stuck || r.Since(voted) > longest {
+	if stuck || r.Since(voted) > held {
 		a.CountSince("Time in doubt", voted).Noting("and counting").When(stuck, engine.Degraded)
 	} else {
-		a.Count("Time in doubt", "%", longest).Noting("at most")
+		a.Count("Time in doubt", "%", held).Noting("at most")
 	}
 	a.Count("Locks held", "%", r.locks(nil)).When(stuck, engine.Degraded)
-	transactions := engine.Sprint("% %", r.requested(), either(r.requested() == 1, "transaction", "transactions"))
+	transactions := engine.Sprint("% %", requested, either(requested == 1, "transaction", "transactions"))
 	switch {
 	case r.focus != nil && r.isSplit(r.focus):
 		a.Count("Committed", "%", committed-1).Noting("of %; 1 split", transactions).When(true, engine.Broken)
 	case a.Label == committedTwice:
 		a.Count("Committed", "%", committed-1).Noting("of %; 1 twice", transactions).When(true, engine.Broken)
-	case r.requested() == 0:
+	case requested == 0:
 		a.Count("Committed", "%", committed)
 	default:
 		a.Count("Committed", "%", committed).Noting("of %", transactions).When(a.Verdict == engine.Degraded && !stuck, engine.Degraded)
@@ -66,15 +65,21 @@ func locksAt(moves []bank.Move, ids ...engine.NodeID) (n int) {
 	return n
 }
 
-// requested returns the number of transactions that commands have asked for, except those that a stopped client never sent.
-func (r *run) requested() (n int) {
-	for op := range r.Recent(r.History.Count()) {
-		_, rejected := op.Out.(bank.Refused)
-		if _, ok := bank.BeginOf(op.ID, op.In); ok && !rejected && !cause.Unsent(r.Snapshot, op) {
-			n++
+// committed returns the number of transactions that a participant has committed, or that the coordinator's disk says are committed. A
+// crash may undo the coordinator's step.
+func (r *run) committed() int {
+	done := map[string]bool{}
+	for _, m := range r.Past.Remembered("record") {
+		if atParticipant(m) && m.N == int64(bank.Committing) {
+			done[m.Text] = true
 		}
 	}
-	return n
+	for i := max(0, len(r.txs)-recent); i < len(r.txs); i++ {
+		if t := &r.txs[i]; !done[t.id.String()] && r.has(bank.CoordinatorID(), t, bank.Committing) {
+			done[t.id.String()] = true
+		}
+	}
+	return len(done)
 }
 
 func (r *run) countMoney(a *engine.Answer) {

@@ -70,7 +70,7 @@ func checkCard(r *stagetest.Run) {
 		r.Errorf("a running participant stays in doubt: %v", blocked)
 	}
 	progress := committed(later) > committed(&r.Snapshot)
-	if progress != (r.Verdict == engine.Good) && r.Label != "Client stopped" && r.Label != "Client idle" {
+	if progress != (r.Verdict == engine.Good) && r.Label != "Client stopped" {
 		r.Errorf("transfers commit when the run goes on: %v", progress)
 	}
 }

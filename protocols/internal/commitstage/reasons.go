@@ -1,6 +1,7 @@
 package commitstage
 
 import (
+	"cmp"
 	"slices"
 
 	"quorumlab/protocols/engine"
@@ -16,78 +17,53 @@ func restarts(id engine.NodeID) func(engine.Moment) bool {
 	return func(m engine.Moment) bool { return m.Name == "restart" && m.Node == id }
 }
 
-func (r *run) runs(id engine.NodeID) bool { return cause.Runs(r.Snapshot, id) }
+func (r *run) runs(id engine.NodeID) bool { return r.Links.Passes(id, id) }
 
-// isApart reports whether a node and the coordinator cannot communicate.
-func (r *run) isApart(id engine.NodeID) bool {
-	n1 := bank.CoordinatorID()
-	return !r.runs(id) || !r.runs(n1) || cause.Cut(r.Past.Actions(), n1, id).Happened()
+// isApart reports whether a node and the coordinator cannot exchange messages.
+func (r *run) isApart(id engine.NodeID) bool { return !r.Connected(bank.CoordinatorID(), id) }
+
+// needed returns the participants whose accounts a transaction has touched.
+func (r *run) needed() []engine.NodeID {
+	return only(r.participants, func(id engine.NodeID) bool {
+		return slices.ContainsFunc(r.touched, func(a bank.Account) bool { return a.Node == id })
+	})
 }
 
-// condition says why a node is apart.
+// condition says why a node does not run.
 func (r *run) condition(id engine.NodeID) string {
 	switch m := r.Member(id); {
+	case m.ID == 0:
+		return "has been removed"
 	case m.Down:
 		return "is down"
 	case m.Paused:
 		return "is paused"
 	}
-	return "is cut off from " + bank.CoordinatorID().String()
+	return "awaits a manual step"
 }
 
-// stoppedAt returns the action since which a node has not run. A later one may have stopped it in another way.
-func (r *run) stoppedAt(id engine.NodeID) (first engine.Moment) {
-	actions := r.Past.Actions()
-	for m := cause.Outage(actions, id); m.Happened(); m = cause.Outage(actions.Before(m), id) {
-		first = m
+// explainApart says why a participant and the running coordinator cannot exchange messages.
+func (r *run) explainApart(a *engine.Answer, id engine.NodeID) {
+	switch n1 := bank.CoordinatorID(); {
+	case !r.runs(id):
+		a.Explain("% %.", id, r.condition(id))
+	case r.Links.Passes(n1, id):
+		a.Explain("Messages from % do not reach %.", id, n1).Citing(r.claimApart(id)...)
+	case r.Links.Passes(id, n1):
+		a.Explain("Messages from % do not reach %.", n1, id).Citing(r.claimApart(id)...)
+	default:
+		a.Explain("% is cut off from %.", id, n1).Citing(r.claimApart(id)...)
 	}
-	return first
-}
-
-// canTalk reports whether some nodes could all communicate at a moment.
-func (r *run) canTalk(ids []engine.NodeID, at engine.Moment) bool {
-	for _, a := range ids {
-		if slices.ContainsFunc(ids, func(b engine.NodeID) bool { return cause.Apart(r.Past.Actions().Before(at), a, b).Happened() }) {
-			return false
-		}
-	}
-	return true
-}
-
-// firstInquiry returns the step in which one of some participants first asked for a transaction's outcome.
-func (r *run) firstInquiry(t *tx, ids []engine.NodeID) engine.Moment {
-	steps := r.written(t)
-	return r.Past.Statuses().From(t.begun).First(func(m engine.Moment) bool {
-		if m.Name != bank.StatusBlocked || !slices.Contains(ids, m.Node) {
-			return false
-		}
-		record := steps.Before(m).Last(at(m.Node))
-		return record.Happened() && !isOutcome(record)
-	})
-}
-
-// allInquired returns the step by which each of some participants had asked for a transaction's outcome.
-func (r *run) allInquired(t *tx, ids []engine.NodeID) (last engine.Moment) {
-	for i := range ids {
-		m := r.firstInquiry(t, ids[i:i+1])
-		if !m.Happened() {
-			return m
-		}
-		if m.Event > last.Event {
-			last = m
-		}
-	}
-	return last
 }
 
 // informant returns the node whose message made a participant write an outcome in a step, or 0 if it decided for itself.
 func (r *run) informant(step engine.Moment) engine.NodeID {
-	return cause.Subject(r.Past.Remembered("informant").Last(func(m engine.Moment) bool { return m.Event == step.Event }))
+	return cause.Subject(inStep(r.Past.Remembered("informant"), step))
 }
 
 // decision returns what [Assumed] or [Guessed] recorded in a step.
 func (r *run) decision(step engine.Moment) engine.Moment {
-	return r.Past.Remembered("decision").Last(func(m engine.Moment) bool { return m.Event == step.Event })
+	return inStep(r.Past.Remembered("decision"), step)
 }
 
 // guess returns the first step that decided a transaction against the protocol's rules.
@@ -95,13 +71,9 @@ func (r *run) guess(t *tx) engine.Moment {
 	return r.written(t).First(func(m engine.Moment) bool { return isOutcome(m) && r.decision(m).N == guessed })
 }
 
-// abortedFreely reports whether a 2PC coordinator aborted a transaction in the step that gave it the last yes vote.
+// abortedFreely reports whether the coordinator aborted a transaction although it had a yes vote from every participant.
 func (r *run) abortedFreely(t *tx) bool {
-	sent := r.abortSent(t)
-	return r.protocol == TwoPhase && len(r.noVoters(t))+len(r.lateVoters(t)) == 0 && slices.ContainsFunc(t.participants(), func(id engine.NodeID) bool {
-		received, _ := r.vote(id, t)
-		return received.Event == sent.Event
-	})
+	return r.aborted(t).Happened() && r.veto(t) == 0 && len(r.lateVoters(t)) == 0
 }
 
 // verb returns "commit" or "abort" for a step that wrote an outcome.
@@ -109,16 +81,22 @@ func verb(step engine.Moment) string {
 	return either(step.N == int64(bank.Committing), "commit", "abort")
 }
 
-func (r *run) noVoters(t *tx) []engine.NodeID {
-	return only(t.participants(), func(id engine.NodeID) bool {
-		received, yes := r.vote(id, t)
-		return received.Happened() && !yes
-	})
+// veto returns the participant whose no vote made the coordinator abort a transaction, or 0.
+func (r *run) veto(t *tx) engine.NodeID {
+	if m := inStep(r.Past.Handled(bank.Vote{}), r.aborted(t)); m.Happened() && !m.Value.(bank.Vote).Yes {
+		return m.Peer
+	}
+	return 0
+}
+
+// voters returns the participants that have voted yes on a transaction.
+func (r *run) voters(t *tx) []engine.NodeID {
+	return only(t.participants(), func(id engine.NodeID) bool { return r.doubtBegan(id, t).Happened() })
 }
 
 // lateVoters returns the participants whose votes the coordinator did not have when it aborted a transaction.
 func (r *run) lateVoters(t *tx) []engine.NodeID {
-	sent := r.abortSent(t)
+	sent := r.aborted(t)
 	return only(t.participants(), func(id engine.NodeID) bool {
 		received, _ := r.vote(id, t)
 		return !received.Happened() || received.Event > sent.Event
@@ -129,20 +107,26 @@ func (r *run) becauseBegun(a *engine.Answer, t *tx) {
 	a.Because(t.begun, "", "% begins %", t.begun.Node, t.name)
 }
 
-// becauseLast tells how far a transaction has come.
-func (r *run) becauseLast(a *engine.Answer, t *tx) {
-	r.becauseBegun(a, t)
-	r.becauseAborted(a, t)
-	r.becauseReleased(a, t)
+// becauseLast adds the latest that an outage has left to tell: a request without a response, or else how far the last transaction came.
+func (r *run) becauseLast(a *engine.Answer) {
+	t := &r.txs[len(r.txs)-1]
+	switch c, end := r.starved(), r.endOf(t); {
+	case c != nil:
+		a.Because(c.sends[0], "", "% sends a request, and gets no response", c.Client).Citing(r.claimStarved(c)...)
+	case end.Happened() && r.isFinished(t):
+		a.Because(end, "", "% is the last transaction to finish", t.name)
+	default:
+		r.becauseBegun(a, t)
+	}
 }
 
-// becauseCrashed describes the crash in which the coordinator abandoned a transaction, unless it came with another fault.
+// becauseCrashed describes the crash in which the coordinator left a transaction undecided, unless it came with another action.
 func (r *run) becauseCrashed(a *engine.Answer, t *tx, how string) {
-	crash := r.stoppedAt(bank.CoordinatorID())
+	n1 := bank.CoordinatorID()
+	crash := r.Past.Actions().From(t.begun).First(at(n1))
 	another := func(m engine.Moment) bool { return m.At == crash.At && m.Event != crash.Event }
-	first := r.Past.Actions().From(t.begun).First(at(crash.Node))
-	if crash.Name == "crash" && crash.Event == first.Event && !slices.ContainsFunc(r.Past.Actions(), another) {
-		a.Because(crash, "", "% %", crash.Node, how)
+	if crash.Name == "crash" && r.coordinator.Down && !r.decided(t).Happened() && !slices.ContainsFunc(r.Past.Actions(), another) {
+		a.Because(crash, "", "% %", n1, how).Citing(claimCommit(n1, t, crash).Not())
 	}
 }
 
@@ -183,29 +167,54 @@ func (r *run) becauseDecided(a *engine.Answer, t *tx, step engine.Moment) {
 	default:
 		how = "has not voted yes, so it is free to abort"
 	}
-	a.Because(step, r.atLog(step.Node, t), "% %", step.Node, how)
+	a.Because(step, r.atLog(step.Node, t), "% %", step.Node, how).Citing(append(r.claimMissingAcks(t, step), claimStep(t, step))...)
+}
+
+// polled returns the step in which a node began the round that it ends by deciding: a participant's inquiry, or the coordinator's PreCommit.
+func (r *run) polled(t *tx, decides engine.Moment) engine.Moment {
+	return cmp.Or(r.inquiries(t, decides.Node).Before(decides).Last(nil), r.written(t).First(wrote(bank.Readying, decides.Node)))
+}
+
+// unheard reports whether a node that decided in a step had handled no message from a peer since it began that round, and claims that.
+func (r *run) unheard(t *tx, decides engine.Moment, peer engine.NodeID) (engine.Claim, bool) {
+	since := r.polled(t, decides)
+	heard := r.Past.Heard(decides.Node, peer, engine.Moment{Event: decides.Event + 1})
+	return engine.Claim{Kind: engine.ClaimsSilent, Node: decides.Node, Peer: peer, Since: since, At: decides}, heard.Event <= since.Event
 }
 
 // becauseAborted says why the coordinator aborted a transaction, if it did.
 func (r *run) becauseAborted(a *engine.Answer, t *tx) {
-	n1, sent, late := bank.CoordinatorID(), r.abortSent(t), r.lateVoters(t)
-	for _, id := range r.noVoters(t) {
-		if received, _ := r.vote(id, t); received.Event == sent.Event {
-			a.Because(sent, r.atLog(n1, t), "% votes no, so % aborts %", id, n1, t.name)
-			return
-		}
-	}
-	if r.Past.Actions().From(t.begun).Before(sent).First(restarts(n1)).Happened() {
-		a.Because(sent, r.atLog(n1, t), "% has no record of % after its restart, so it presumes an abort", n1, t.name)
-	} else if len(late) > 0 {
-		a.Because(sent, r.atLog(n1, t), "% gets no vote from % in time, so it aborts %", n1, anyOf(late), t.name)
-	} else if r.abortedFreely(t) {
-		a.Because(sent, r.atLog(n1, t), "% has every yes vote, but chooses to abort %", n1, t.name)
+	n1, step := bank.CoordinatorID(), r.aborted(t)
+	switch pin := r.atLog(n1, t); {
+	case r.veto(t) != 0:
+		a.Because(step, pin, "% votes no, so % aborts %", r.veto(t), n1, t.name)
+	case r.timedOut(t):
+		a.Because(step, pin, "% gets no vote from % in time, so it aborts %", n1, anyOf(r.lateVoters(t)), t.name).Citing(r.claimLateVotes(t)...)
+	case step.Happened():
+		a.Because(step, pin, "% has every yes vote, but chooses to abort %", n1, t.name)
+	case r.outcome(t) == "aborted" && t.id.By == n1 && !r.has(n1, t, bank.Aborting):
+		a.Because(r.abortSent(t), pin, "% has no record of % after its restart, so it presumes an abort", n1, t.name)
 	}
 }
 
 func (r *run) becauseReleased(a *engine.Answer, t *tx) {
 	if m := r.written(t).Last(settles); r.has(m.Node, t, bank.Preparing) && len(r.doubters(t)) == 0 {
-		a.Because(m, r.atLog(m.Node, t), "% is the last participant to % %, and releases its locks", m.Node, verb(m), t.name)
+		a.Because(m, r.atLog(m.Node, t), "% is the last participant to % %, and releases its locks", m.Node, verb(m), t.name).Citing(claimStep(t, m))
 	}
+}
+
+// settlers returns the participants that have written a transaction's outcome. One that never got its Prepare has not.
+func (r *run) settlers(t *tx) []engine.NodeID {
+	steps := r.written(t)
+	return only(t.participants(), func(id engine.NodeID) bool { return isOutcome(steps.Last(at(id))) })
+}
+
+// everywhere follows a finished transaction's outcome.
+func (r *run) everywhere(t *tx) string {
+	return either(len(r.settlers(t)) == len(t.participants()), " at every participant", "")
+}
+
+// claimFinished claims a transaction's outcome, and that of each participant that has written it.
+func (r *run) claimFinished(t *tx) []engine.Claim {
+	return append(r.claimEach(t, r.settlers(t)), r.claimOutcome(t))
 }

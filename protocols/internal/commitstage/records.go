@@ -75,10 +75,24 @@ func (r *run) outcome(t *tx) string {
 	switch {
 	case len(r.having(t, bank.Committing)) > 0:
 		return "committed"
-	case len(r.having(t, bank.Aborting)) > 0 || r.abortSent(t).Happened():
+	case len(r.having(t, bank.Aborting)) > 0 || r.aborted(t).Happened() || r.abortSent(t).Happened():
 		return "aborted"
 	}
 	return ""
+}
+
+// aborted returns the step in which the coordinator decided to abort a transaction. To presume an abort later is no such step.
+func (r *run) aborted(t *tx) engine.Moment {
+	key := t.id.String()
+	return r.Past.Remembered("abort").From(t.begun).First(func(m engine.Moment) bool { return m.Text == key })
+}
+
+// inStep returns the first of some moments that belongs to a step's event.
+func inStep(ms engine.Moments, step engine.Moment) engine.Moment {
+	if m := ms.From(step).First(nil); m.Event == step.Event {
+		return m
+	}
+	return engine.Moment{}
 }
 
 // abortSent returns the step in which the coordinator first sent Abort. It logs no record of that.
@@ -94,46 +108,4 @@ func (r *run) vote(id engine.NodeID, t *tx) (received engine.Moment, yes bool) {
 		return m.Peer == id && m.Value.(bank.Vote).ID == t.id
 	})
 	return received, received.Happened() && received.Value.(bank.Vote).Yes
-}
-
-// doubtBegan returns the step since which a participant has been in doubt about a transaction.
-func (r *run) doubtBegan(id engine.NodeID, t *tx) engine.Moment {
-	return r.written(t).Last(wrote(bank.Preparing, id))
-}
-
-// heldFor returns the longest time for which a participant was in doubt about a transaction that it has since finished.
-func (r *run) heldFor(t *tx) (longest engine.Duration) {
-	steps := r.written(t)
-	for _, m := range steps {
-		if voted := steps.Before(m).Last(wrote(bank.Preparing, m.Node)); isOutcome(m) && voted.Happened() {
-			longest = max(longest, engine.Duration(m.At-voted.At))
-		}
-	}
-	return longest
-}
-
-// tally returns the number of committed transactions, and the longest doubt that has ended.
-func (r *run) tally() (committed int, longest engine.Duration) {
-	var voted engine.Moments
-	done := map[string]bool{}
-	for _, m := range r.Past.Remembered("record") {
-		switch {
-		case !atParticipant(m):
-		case m.N == int64(bank.Preparing):
-			voted = append(voted, m)
-		case isOutcome(m):
-			if i := slices.IndexFunc(voted, func(v engine.Moment) bool { return v.Node == m.Node && v.Text == m.Text }); i >= 0 {
-				longest, voted = max(longest, engine.Duration(m.At-voted[i].At)), slices.Delete(voted, i, i+1)
-			}
-			if m.N == int64(bank.Committing) {
-				done[m.Text] = true
-			}
-		}
-	}
-	for _, t := range r.shown { // a crash may undo the coordinator's step, so only its disk counts
-		if r.has(bank.CoordinatorID(), t, bank.Committing) {
-			done[t.id.String()] = true
-		}
-	}
-	return len(done), longest
 }

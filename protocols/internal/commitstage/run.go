@@ -3,7 +3,7 @@
 // The stage is the picture of a run, the answer is its counters and verdict, and the incidents are the faults that its sandbox offers.
 // An engine takes them from its [Protocol], as in TwoPhase.Answer. The stage and the answer rebuild the transactions from a snapshot:
 // from the Prepare and Vote messages of its past, the coordinator's [Progress] and the participants' accounts. Why a node decided
-// is not in any of these, so it says that in the step itself, with [Assumed], [Guessed] or [Informed].
+// is not in any of these, so it says that in the step itself, with [Assumed], [Guessed], [Informed] or [Aborts].
 //
 // A commit protocol's weak moments last only as long as one message. So an incident waits for its phase: for example,
 // At([AfterVotes], …) crashes the coordinator when all participants have voted yes, and it has received none of the votes.
@@ -48,6 +48,29 @@ type Open struct {
 // Assumed records that this step decides a transaction by a rule that takes silent nodes to have crashed. how follows the node's name.
 func Assumed(out *engine.Out, how string) { out.Remember("decision", how, assumed) }
 
+// LacksAcks is [Assumed] for a node that commits although some participants have not acknowledged PreCommit.
+func LacksAcks(out *engine.Out, missing []engine.NodeID) {
+	for _, id := range missing {
+		out.Remember("unacknowledged", id.String(), 0)
+	}
+	Assumed(out, "gets no Ack from "+anyOf(missing)+" in time, takes that silence for a crash, and commits")
+}
+
+// Aborts records that the coordinator decides in this step to abort a transaction. It need not log that.
+func Aborts(out *engine.Out, id bank.ID) { rememberTx(out, "abort", id) }
+
+// Inquires records that a participant asks for a transaction's outcome in this step.
+func Inquires(out *engine.Out, id bank.ID) { rememberTx(out, "inquiry", id) }
+
+// HandlesAck records that this step handles an Ack of a transaction's PreCommit.
+func HandlesAck(out *engine.Out, id bank.ID) { rememberTx(out, "ack", id) }
+
+func rememberTx(out *engine.Out, topic string, id bank.ID) {
+	if out.Explains() {
+		out.Remember(topic, id.String(), 0)
+	}
+}
+
 // Guessed is like Assumed, for a decision that only an injected bug or a person makes.
 func Guessed(out *engine.Out, how string) { out.Remember("decision", how, guessed) }
 
@@ -77,7 +100,7 @@ type run struct {
 	touched      []bank.Account // by any transaction
 	money        bool           // every transaction is a payment, so balances are dollars
 
-	fault engine.Moment // the latest
+	fault engine.Moment // the latest; it only helps to choose what the stage shows
 	focus *tx           // the one that the caption and the votes are about
 	shown []*tx         // up to two, oldest first
 }
@@ -182,12 +205,16 @@ func (r *run) interrupted() int {
 
 // splitTx returns a transaction that one node has committed and another has aborted.
 func (r *run) splitTx() *tx {
-	decidedAlone := r.Past.Remembered("decision").Last(nil)
-	interrupted := r.interrupted()
-	for i := len(r.txs) - 1; i >= max(0, len(r.txs)-recent); i-- {
-		t := &r.txs[i]
-		disturbed := r.open(t) != nil || i == interrupted || t.begun.Event < decidedAlone.Event
-		if suspect := i >= len(r.txs)-2 || len(r.Violations) > 0 || disturbed; suspect && r.isSplit(t) {
+	oldest := max(0, len(r.txs)-recent)
+	outcomes := map[string]int{} // a bit for each kind that was written
+	for _, m := range r.Past.Remembered("record").From(r.txs[oldest].begun) {
+		if isOutcome(m) {
+			outcomes[m.Text] |= 1 << m.N
+		}
+	}
+	const both = 1<<bank.Committing | 1<<bank.Aborting
+	for i := len(r.txs) - 1; i >= oldest; i-- {
+		if t := &r.txs[i]; (!t.begun.Happened() || outcomes[t.id.String()] == both) && r.isSplit(t) {
 			return t
 		}
 	}

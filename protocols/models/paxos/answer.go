@@ -6,7 +6,6 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/order"
-	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/prose"
 )
 
@@ -22,10 +21,11 @@ type teller struct {
 // answer says which value is chosen and why, or what keeps one from being chosen.
 func answer(a *engine.Answer) {
 	t := teller{historyOf(&a.Snapshot), a}
-	blocked, preempted := t.blocked(), t.preemptedBallots()
-	duel := len(t.chosen) == 0 && len(preempted) >= duelLength && len(t.active()) > 1
-	abandoned := len(t.chosen) == 0 && len(t.ballots) > 0 && len(t.active()) == 0
-	t.count(len(preempted), duel, duel || abandoned || blocked != 0)
+	requests := t.requests()
+	stalled := t.stalled(requests)
+	rivals, preempted := t.duel(requests)
+	abandoned := len(t.chosen) == 0 && len(t.ballots) > 0 && len(requests) == 0
+	t.count(rivals != nil, rivals != nil || abandoned || stalled != nil)
 
 	switch {
 	case t.rival() != nil:
@@ -34,16 +34,16 @@ func answer(a *engine.Answer) {
 	case len(t.chosen) > 0 && len(t.breaches) > 0:
 		t.explainLuck(t.chosen[0], t.breaches[len(t.breaches)-1])
 	case len(t.chosen) > 0:
-		t.explainChoice(t.chosen[0], blocked)
-	case blocked != 0:
-		t.explainBlocked(t.lastOf(blocked))
-	case duel:
-		t.explainDuel(preempted)
+		t.explainChoice(cmp.Or(t.chosen[0].original, t.chosen[0]), stalled, len(requests) == 0)
+	case rivals != nil:
+		t.explainDuel(rivals, preempted)
+	case stalled != nil:
+		t.explainStalled(stalled)
 	case abandoned:
 		t.explainAbandoned(t.ballots[len(t.ballots)-1])
 	default:
 		b := t.ballots[len(t.ballots)-1]
-		a.Conclude(engine.Good, "In progress", "No value is chosen yet; the highest ballot is %'s", b.proposer)
+		a.Conclude(engine.Good, "In progress", "No value is chosen yet; the highest ballot is %'s", b.proposer).Citing(t.claimChosen("").Not())
 		t.becausePrepared(b)
 		t.becauseProposed(b)
 		if b.declined.Happened() {
@@ -63,7 +63,7 @@ func short(value string) string {
 	return value
 }
 
-func (t teller) count(preempted int, duel, stuck bool) {
+func (t teller) count(duel, stuck bool) {
 	a := t.a
 	switch {
 	case t.masked:
@@ -79,9 +79,10 @@ func (t teller) count(preempted int, duel, stuck bool) {
 		} else {
 			a.Count("Chosen", "%", short(first.value)).Noting("in ballot %", first.number)
 		}
-		a.Count("Time to choose", "%", engine.Duration(t.chosenAt(first).At-a.Past.Called(1).At))
+		a.Count("Time to choose", "%", engine.Duration(t.chosenAt(first).At-t.started[0].At))
 	}
-	started := a.Count("Ballots started", "%", len(t.ballots)).Noting("with % preempted", preempted).When(duel, engine.Degraded)
+	preempted := t.preemptions
+	started := a.Count("Ballots started", "%", len(t.started)).Noting("with % preempted", preempted).When(duel, engine.Degraded)
 	if preempted == 0 {
 		started.Noting("none preempted")
 	}
@@ -98,61 +99,25 @@ func (h *history) rival() *ballot {
 	return nil
 }
 
-func (h *history) preemptedBallots() []*ballot {
-	return slices.DeleteFunc(slices.Clone(h.ballots), func(b *ballot) bool { return !b.preempted.Happened() })
-}
-
-// active returns the running servers that have a proposal in progress.
-func (h *history) active() (ids []engine.NodeID) {
-	for id, n := range engine.Each[*server](h.Running) {
-		if len(n.ops) > 0 && h.lastOf(id) != nil {
-			ids = append(ids, id)
+// keepers counts the acceptors whose disks have a ballot's value, from a ballot that none with another value outranks.
+func (h *history) keepers(b *ballot) (n int) {
+	for id, s := range engine.Each[*server](&h.Global) {
+		outranked := h.last(func(o *ballot) bool { return o.number > s.Voted && len(o.accepted) > 0 && o.value != b.value }) != nil
+		if m := h.Member(id); m.ID != 0 && !m.Wiped && s.Voted > 0 && engine.Plain(s.Value) == b.value && (s.Voted >= b.number || !outranked) {
+			n++
 		}
 	}
-	return ids
+	return n
 }
 
-// running returns the number of acceptors that can respond.
-func (h *history) running() int {
-	return len(h.Select(func(m engine.Member) bool { return !m.Down && !m.Paused && m.ID.Index() <= h.acceptors }))
+// claimChosen claims that a value is chosen by now, or any value if it is empty.
+func (h *history) claimChosen(value string) engine.Claim {
+	return h.claimKnown(0, value, h.Past.Present())
 }
 
-// cutOff reports whether faults keep a server from a majority of the acceptors.
-func (h *history) cutOff(id engine.NodeID) bool {
-	reachable := 0
-	for i := range h.acceptors {
-		if !cause.Apart(h.Past.Actions(), id, engine.ID('n', i+1)).Happened() {
-			reachable++
-		}
-	}
-	return reachable < h.majority()
-}
-
-// hasQuorum reports whether some server can reach a majority of the acceptors.
-func (h *history) hasQuorum() bool {
-	return slices.ContainsFunc(h.Members, func(m engine.Member) bool { return !h.cutOff(m.ID) })
-}
-
-// keepers counts the acceptors whose disks still have a vote in a ballot or a higher one.
-func (h *history) keepers(b *ballot) int {
-	return len(h.Select(func(x engine.Member) bool {
-		return h.votes.From(h.lostDisk(x.ID)).First(func(m engine.Moment) bool { return m.Node == x.ID && int(m.N) >= b.number }).Happened()
-	}))
-}
-
-// blocked returns a proposer that can't reach a majority, or whose ballot since the last repair has timed out and whose next has no
-// quorum either. It returns 0 if there is none.
-func (h *history) blocked() engine.NodeID {
-	repair := h.Past.Actions().Last(engine.IsRepair)
-	for _, id := range h.active() {
-		b := h.lastOf(id)
-		timeout := h.last(func(o *ballot) bool { return o.proposer == id && o.timedOut.Event == b.prepared.Event })
-		starved := timeout != nil && timeout.prepared.Event > repair.Event && !b.proposed.Happened() && !b.preempted.Happened()
-		if h.cutOff(id) || starved && !timeout.hindered() && !b.hindered() {
-			return id
-		}
-	}
-	return 0
+// claimKnown claims that a value is chosen at a moment, and that a server knows it then unless id is 0.
+func (h *history) claimKnown(id engine.NodeID, value string, at engine.Moment) engine.Claim {
+	return engine.Claim{Kind: engine.ClaimsCommitted, Item: value, Node: id, At: at}
 }
 
 // names lists the nodes of some moments.
@@ -173,22 +138,15 @@ func (t teller) pin(b *ballot) engine.End {
 }
 
 // becauseNow adds a step about the present.
-func (t teller) becauseNow(pin engine.End, format string, args ...any) {
-	t.a.Because(t.Past.Present(), pin, format, args...)
+func (t teller) becauseNow(pin engine.End, format string, args ...any) engine.Statement {
+	return t.a.Because(t.Past.Present(), pin, format, args...)
 }
 
 // becausePrepared adds the start of a ballot, and what led to it.
 func (t teller) becausePrepared(b *ballot) {
-	timeout := t.last(func(o *ballot) bool { return o.timedOut.Event == b.prepared.Event })
-	restart := t.Past.Actions().Last(func(m engine.Moment) bool {
-		return m.Name == "restart" && m.Node == b.proposer && m.At == b.prepared.At
-	})
-	switch {
-	case timeout != nil:
+	if timeout := t.last(func(o *ballot) bool { return o.timedOut.Event == b.prepared.Event }); timeout != nil {
 		t.a.Because(b.prepared, t.pin(b), "Ballot % times out, so % starts ballot %", timeout.number, b.proposer, b.number)
-	case restart.Happened():
-		t.a.Because(b.prepared, t.pin(b), "% restarts, and tries % again with ballot %", b.proposer, short(b.wanted), b.number)
-	default:
+	} else {
 		t.a.Because(b.prepared, t.pin(b), "% wants %, and asks the acceptors to promise ballot %", b.proposer, short(b.wanted), b.number)
 	}
 }
@@ -211,68 +169,43 @@ func (t teller) becauseProposed(b *ballot) {
 
 func (t teller) becauseChosen(b *ballot) {
 	t.a.Because(t.chosenAt(b), t.rowOf(b), "A majority (%) has accepted % in ballot %, so it is chosen", names(b.accepted[:t.majority()]),
-		short(b.value), b.number)
+		short(b.value), b.number).Citing(t.claimKnown(0, b.value, t.chosenAt(b)))
 }
 
-// becauseStarved adds the state of a ballot that lacks a quorum.
-func (t teller) becauseStarved(b *ballot) {
-	if len(b.accepted) >= t.majority() {
-		t.becauseNow(t.pin(b), "% has not counted % Accepted messages for ballot %", b.proposer, t.majority(), b.number)
-	} else if b.proposed.Happened() {
-		t.becauseNow(t.pin(b), "Ballot % has % of the % acceptances it needs", b.number, len(b.accepted), t.majority())
-	} else {
-		t.becauseNow(t.pin(b), "Ballot % has % of the % promises it needs", b.number, len(b.reports), t.majority())
-	}
-}
-
-func (t teller) explainBlocked(b *ballot) {
+func (t teller) explainDuel(rivals []engine.NodeID, preempted []*ballot) {
 	a := t.a
-	if t.Member(b.proposer).Paused {
-		a.Conclude(engine.Degraded, "Proposer paused", "Nothing is chosen, because % is paused in the middle of its proposal", b.proposer)
-		a.Explain("Paxos does not need that proposer: any server that reaches a majority can start a higher ballot.")
-	} else {
-		a.Conclude(engine.Degraded, "Blocked", "Nothing is chosen, because % can't reach % of the % acceptors", b.proposer, t.majority(), t.acceptors)
-		a.Explain("Paxos waits rather than risk two values: a minority can't know what the other acceptors have accepted.")
-	}
-	t.becausePrepared(b)
-	t.becauseStarved(b)
-}
-
-func (t teller) explainDuel(preempted []*ballot) {
-	a, active := t.a, t.active()
-	a.Conclude(engine.Degraded, "Livelock", "No value wins: % and % keep preempting each other", active[0], active[1])
-	a.Explain("Each retry raises the acceptors' promises before the rival's Accept arrives. That is safe, but % ballots have failed.", len(preempted))
+	a.Conclude(engine.Degraded, "Livelock", "No value wins: % and % keep preempting each other", rivals[0], rivals[1])
+	a.Explain("Each retry raises the acceptors' promises before the rival's Accept arrives. That is safe, but no ballot gets a majority.")
 	for _, b := range preempted[len(preempted)-2:] {
 		a.Because(b.preempted, t.rowOf(b), "A higher ballot preempts %'s ballot % before a majority accepts it", b.proposer, b.number)
-		if next := t.last(func(o *ballot) bool { return o.proposer == b.proposer && o.number > b.number }); next != nil {
-			a.Because(next.prepared, t.pin(next), "% retries % later with ballot %", b.proposer, engine.Duration(next.prepared.At-b.preempted.At), next.number)
+		if i := slices.IndexFunc(t.ballots, func(o *ballot) bool { return o.proposer == b.proposer && o.number > b.number }); i >= 0 {
+			next := t.ballots[i]
+			a.Because(next.prepared, t.pin(next), "% retries % later with ballot %", b.proposer, engine.Duration(next.prepared.At-b.preempted.At), next.number).
+				Citing(engine.Claim{Kind: engine.ClaimsResent, Node: b.proposer, Item: "Prepare", Since: b.prepared, At: next.prepared})
 		}
 	}
 }
 
 // explainAbandoned describes a run in which no proposer is left.
 func (t teller) explainAbandoned(b *ballot) {
-	a := t.a
-	a.Conclude(engine.Degraded, "Undecided", "Nothing is chosen, and % is lost unless a server proposes it again", short(b.wanted))
-	if voted := t.last(func(b *ballot) bool { return len(b.accepted) > 0 }); voted != nil {
-		a.Conclude(engine.Degraded, "Undecided", "Nothing is chosen, but the next proposer may have to adopt %", short(voted.value))
-		a.Explain("Only % of % accepted it, so that depends on which acceptors respond.", len(voted.accepted), t.acceptors)
+	a, nothing := t.a, t.claimChosen("").Not()
+	t.becausePrepared(b)
+	if voted := t.last(func(b *ballot) bool { return len(b.accepted) > 0 && t.keepers(b) > 0 }); voted != nil {
+		a.Conclude(engine.Degraded, "Undecided", "Nothing is chosen, but the next proposer may have to adopt %", short(voted.value)).Citing(nothing)
+		a.Explain("It is on % of the % disks, and a proposer must adopt it if one of those acceptors reports it.", t.keepers(voted), t.acceptors)
 		t.becauseProposed(voted)
 	} else {
-		a.Explain("No acceptor has accepted a value.")
+		a.Conclude(engine.Degraded, "Undecided", "Nothing is chosen, and % is lost unless a server proposes it again", short(b.wanted)).Citing(nothing)
+		a.Explain("No acceptor has a value on its disk.")
 	}
-	if t.hasQuorum() {
-		a.Explain("Nothing is blocked on %: a server that reaches a majority can take over with a higher ballot.", b.proposer)
-	} else {
-		a.Explain("No server can take over until % acceptors can communicate.", t.majority())
-	}
-	t.becausePrepared(b)
+	t.explainTakeover()
 	t.becauseNow(t.rowOf(b), "Acceptors only respond, and no server is proposing")
 }
 
 func (t teller) explainDisagreement(first, second *ballot) {
 	a := t.a
-	a.Conclude(engine.Broken, "Two values", "Both % and % were chosen", short(first.value), short(second.value))
+	a.Conclude(engine.Broken, "Two values", "Both % and % were chosen", short(first.value), short(second.value)).
+		Citing(t.claimChosen(first.value), t.claimChosen(second.value))
 	low, high := first, second
 	if low.number > high.number {
 		low, high = high, low

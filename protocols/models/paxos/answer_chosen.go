@@ -7,79 +7,77 @@ import (
 	"quorumlab/protocols/engine/say"
 )
 
-// explainChoice tells why a ballot's value won. blocked is a proposer that can't find that out, if there is one.
-func (t teller) explainChoice(won *ballot, blocked engine.NodeID) {
-	a, value := t.a, short(won.value)
+// explainChoice tells why a ballot's value won. stalled is a request that waits in vain to hear that, if any. idle says that none is open.
+func (t teller) explainChoice(won *ballot, stalled *request, idle bool) {
+	a, value, chosen := t.a, short(won.value), t.claimChosen(won.value)
 	var loser proposal // the latest
 	for _, p := range t.proposals() {
 		if p.wanted != won.value && p.first > loser.first {
 			loser = p
 		}
 	}
-	ignorant := t.Select(func(m engine.Member) bool { return !m.Down && !m.Paused && !slices.Contains(t.knowing(), m.ID) })
+	informed := t.Select(func(m engine.Member) bool { return t.runs(m.ID) && slices.Contains(t.knowing(), m.ID) })
+	ignorant := t.Select(func(m engine.Member) bool { return t.runs(m.ID) && !slices.Contains(informed, m.ID) })
+	remaining := t.Select(func(m engine.Member) bool { return m.ID.Index() <= t.acceptors })
+	able, unreachable := t.able()
 	t.becauseChosen(won)
 	switch keepers := t.keepers(won); {
-	case keepers <= t.acceptors-t.majority():
-		a.Conclude(engine.Degraded, "Votes lost", "The value % is chosen, but a later ballot could choose another", value)
-		a.Explain("Paxos relies on every majority to include an acceptor that remembers its vote. After the lost disks, one need not.")
+	case len(remaining)-keepers >= t.majority():
+		a.Conclude(engine.Degraded, "Votes lost", "The value % is chosen, but a later ballot could choose another", value).Citing(chosen)
+		a.Explain("Paxos relies on every majority to include an acceptor that remembers its vote. With the votes that are lost, one need not.")
+		t.becauseNow(t.rowOf(won), "The vote for % is on % of the % disks", value, keepers, t.acceptors)
+	case stalled != nil:
+		t.explainUnlearned(won, stalled)
+	case able == 0 && (len(ignorant) > 0 || len(informed) == 0):
+		a.Conclude(engine.Degraded, "No majority", "The value % is chosen, but no majority can communicate any more", value).
+			Citing(append(unreachable, chosen)...)
+		a.Explain("No other value can be chosen. But a server that has not learned % needs % acceptors to find it out.", value, t.majority()).Citing(chosen)
+		t.becauseNow(t.rowOf(won), "No server reaches % of the % acceptors", t.majority(), t.acceptors).Citing(unreachable...)
+	case idle && len(t.learned) == 0:
+		a.Conclude(engine.Degraded, "Never learned", "The value % is chosen, but no server has ever learned that", value).
+			Citing(chosen, t.claimKnown(won.proposer, won.value, t.Past.Present()).Not())
+		a.Explain("% stopped before it had counted % acceptances. The next proposer must adopt %, and will find it out that way.",
+			won.proposer, t.majority(), value)
 		t.becauseProposed(won)
-		t.becauseNow(t.rowOf(won), "The vote for % is still on % of the % disks", value, keepers, t.acceptors)
-	case blocked != 0:
-		t.explainUnlearned(won, blocked)
-	case !t.hasQuorum() && (len(ignorant) > 0 || t.running() == 0):
-		a.Conclude(engine.Degraded, "No majority", "The value % is chosen, but no majority can communicate any more", value)
-		a.Explain("No other value can be chosen. But a server that has not learned % needs % acceptors to find it out.", value, t.majority())
-		t.becauseProposed(won)
-		t.becauseNow(t.rowOf(won), "No server reaches % of the % acceptors", t.majority(), t.acceptors)
+		t.becauseNow(t.rowOf(won), "Acceptors only respond, and no server is proposing")
 	case loser.by != 0:
 		t.explainWin(won, loser)
 	default:
-		t.explainUncontested(won)
+		t.explainUncontested(won, idle)
 	}
-}
-
-// explainUnlearned describes a proposer that can't learn the chosen value.
-func (t teller) explainUnlearned(won *ballot, blocked engine.NodeID) {
-	a, value := t.a, short(won.value)
-	a.Explain("No other value can ever be chosen.")
-	if t.Member(blocked).Paused {
-		a.Conclude(engine.Degraded, "Learner paused", "The value % is chosen, but % is paused and has not learned it", value, blocked)
-	} else {
-		a.Conclude(engine.Degraded, "Can't learn", "The value % is chosen, but % can't reach a majority to learn it", value, blocked)
-		a.Explain("% keeps starting higher ballots until % acceptors respond.", blocked, t.majority())
-	}
-	t.becauseProposed(won)
-	t.becauseStarved(t.lastOf(blocked))
 }
 
 // explainUncontested describes a value that was the only one proposed.
-func (t teller) explainUncontested(won *ballot) {
-	a, value := t.a, short(won.value)
-	a.Conclude(engine.Good, "Chosen", "The value % is chosen: % of % accepted it in ballot %", value, len(won.accepted), t.acceptors, won.number)
-	if won != t.ballots[0] {
-		a.Label = "Chosen on retry"
+func (t teller) explainUncontested(won *ballot, idle bool) {
+	a, value, chosen := t.a, short(won.value), t.claimChosen(won.value)
+	if len(t.knowing()) == 0 && idle {
+		a.Conclude(engine.Good, "Chosen, not known", "The value % stays chosen, although no running server knows it", value).Citing(chosen)
+	} else {
+		a.Conclude(engine.Good, "Chosen", "The value % is chosen: % of % accepted it in ballot %", value, len(won.accepted), t.acceptors, won.number).
+			Citing(chosen)
+		if won.prepared.Event != t.started[0].Event {
+			a.Label = "Chosen on retry"
+		}
 	}
-	if len(t.knowing()) == 0 && len(t.active()) == 0 {
-		a.Conclude(engine.Good, "Chosen, not known", "The value % stays chosen, although no running server knows it", value)
-	}
-	if down := t.acceptors - t.running(); down > 0 && t.hasQuorum() {
+	if down := t.acceptors - t.running(); down > 0 && t.running() >= t.majority() {
 		a.Explain("Any majority is enough, so Paxos can do without %, and % not running.",
 			say.Count(t.acceptors-t.majority(), "acceptor", "acceptors"), say.Count(down, "is", "are"))
 	}
 	a.Explain("Every majority includes an acceptor that has % on disk, so any later proposer must adopt it.", value)
 	t.becausePrepared(won)
 	t.becauseProposed(won)
-	repair := a.Past.Actions().From(t.chosenAt(won)).Last(engine.IsRepair)
-	learned := t.learned.From(repair).First(func(m engine.Moment) bool { return t.lastOf(m.Node) != nil && t.lastOf(m.Node).number > won.number })
-	if repair.Happened() {
-		a.Because(learned, "", "% has started a higher ballot, and learns that % is chosen", learned.Node, value)
-	}
+	learned := t.learned.Last(func(m engine.Moment) bool {
+		b := t.lastOf(m.Node)
+		return b != nil && b.number > won.number && b.prepared.Event < m.Event && slices.Contains(t.knowing(), m.Node)
+	})
+	a.Because(learned, "", "% has started a higher ballot, and learns that % is chosen", learned.Node, value).
+		Citing(t.claimKnown(learned.Node, won.value, learned))
 }
 
 // explainLuck describes a run in which only one value is chosen, although a person made a server break a rule.
 func (t teller) explainLuck(won *ballot, breach engine.Moment) {
-	t.a.Conclude(engine.Degraded, "At risk", "The value % is chosen, but % broke a safety rule", short(won.value), breach.Node)
-	t.a.Explain("No second value is chosen so far. Paxos rules one out only if every server follows its rules.")
+	t.a.Conclude(engine.Degraded, "At risk", "The value % is chosen, but % broke a safety rule", short(won.value), breach.Node).Citing(t.claimChosen(won.value))
+	t.a.Explain("No second value is chosen so far. Paxos rules one out only if every server follows its rules.").Citing(t.claimChosen(won.value))
 	t.becausePrepared(won)
 	t.a.Because(breach, "", "%", breach.Text)
 	t.becauseChosen(won)
@@ -88,27 +86,32 @@ func (t teller) explainLuck(won *ballot, breach engine.Moment) {
 // explainWin tells why a chosen value beat the one that another proposer wanted.
 func (t teller) explainWin(won *ballot, loser proposal) {
 	a, value, lost, called := t.a, short(won.value), short(loser.wanted), t.a.Past.Called(loser.first)
-	beaten := t.last(func(b *ballot) bool { return b.proposer == loser.by && b.number < won.number })
-	adoption := t.last(func(b *ballot) bool { return b.proposer == loser.by && b.adopted() && b.value == won.value })
+	chosen, notChosen := t.claimChosen(won.value), t.claimChosen(loser.wanted).Not()
+	tried := func(b *ballot) bool { return b.proposer == loser.by && b.prepared.Event >= called.Event }
+	beaten := t.last(func(b *ballot) bool { return tried(b) && b.number < won.number })
+	adoption := t.last(func(b *ballot) bool { return tried(b) && b.adopted() && b.value == won.value })
 	switch {
 	case called.Event > t.chosenAt(won).Event:
-		a.Conclude(engine.Good, "Rival too late", "The value % wins: it was chosen before % asked for %", value, loser.by, lost)
-		a.Explain("A higher ballot can't change a chosen value. Any two majorities overlap, so a promise reports %, and its proposer must adopt it.", value)
+		a.Conclude(engine.Good, "Rival too late", "The value % wins: it was chosen before % asked for %", value, loser.by, lost).
+			Citing(t.claimKnown(0, won.value, called))
+		a.Explain("A higher ballot can't change a chosen value. Any two majorities overlap, so a promise reports %, and its proposer must adopt it.", value).
+			Citing(chosen)
 		a.Because(called, proposerEnd(loser.by), "% is asked to propose %", loser.by, lost)
 		t.becauseProposed(won)
 	case beaten != nil && beaten.outranked() && !won.adopted():
-		a.Conclude(engine.Good, "Outranked", "The value % wins: its higher ballot kept % from being chosen", value, lost)
+		a.Conclude(engine.Good, "Outranked", "The value % wins: its higher ballot kept % from being chosen", value, lost).Citing(chosen, notChosen)
 		a.Explain("An acceptor that has promised ballot % rejects ballot %. Had % been chosen first, no ballot could have changed that.",
-			won.number, beaten.number, lost)
+			won.number, beaten.number, lost).Citing(notChosen)
 		a.Explain("With a very short backoff, two proposers can keep preempting each other.")
 		a.Because(won.prepared, t.pin(won), "% wants %, and starts ballot %, which outranks %'s ballot %", won.proposer, value, won.number,
 			loser.by, beaten.number)
 		t.becauseProposed(won)
 	default:
-		a.Conclude(engine.Good, "Chosen first", "The value % wins: it was the first that a majority accepted", value)
+		a.Conclude(engine.Good, "Chosen first", "The value % wins: it was the first that a majority accepted", value).Citing(chosen)
 		if won.adopted() {
-			a.Conclude(engine.Good, "Adopted", "The value % wins: a promise reported it, so ballot % adopted it", value, won.number)
-			a.Explain("% could not tell whether % was already chosen, so it was the only safe value.", won.proposer, value)
+			a.Conclude(engine.Good, "Adopted", "The value % wins: a promise reported it, so ballot % adopted it", value, won.number).Citing(chosen)
+			a.Explain("% could not tell whether % was already chosen, so it was the only safe value.", won.proposer, value).
+				Citing(t.claimKnown(won.proposer, won.value, won.proposed).Not())
 			origin := t.last(func(b *ballot) bool { return b.number < won.number && b.value == won.value && !b.adopted() })
 			if origin != nil {
 				t.becauseProposed(origin)
@@ -119,12 +122,14 @@ func (t teller) explainWin(won *ballot, loser proposal) {
 		}
 		t.becauseProposed(won)
 	}
-	learned := t.learned.Last(func(m engine.Moment) bool { return m.Node == loser.by })
+	returned := t.Past.Returned(loser.op)
+	learned := t.learned.Last(func(m engine.Moment) bool { return m.Node == loser.by && m.Event <= returned.Event })
 	if adoption != nil && adoption != won {
 		t.becauseProposed(adoption)
 	} else if learned.Happened() && learned.Event < called.Event {
-		a.Because(called, proposerEnd(loser.by), "% has already learned %, so it returns that without a ballot", loser.by, value)
+		a.Because(returned, proposerEnd(loser.by), "% has already learned %, so it returns that without a ballot", loser.by, value)
 	} else if learned.Happened() {
-		a.Because(learned, proposerEnd(loser.by), "% wanted %, but learns that % is chosen", loser.by, lost, value)
+		a.Because(learned, proposerEnd(loser.by), "% wanted %, but learns that % is chosen", loser.by, lost, value).
+			Citing(t.claimKnown(loser.by, won.value, learned))
 	}
 }

@@ -15,6 +15,9 @@ import (
 // memoTopic is the topic under which servers remember their steps. A memo's N is a ballot, and its text is a kind and a value.
 const memoTopic = "ballot"
 
+// memoStarted is the topic under which a server remembers that it starts.
+const memoStarted = "started"
+
 // The kinds of memos.
 const (
 	memoPrepared  = "prepared" // the value is the proposer's own
@@ -64,6 +67,8 @@ type ballot struct {
 	reports       []report
 	accepted      engine.Moments // one for each acceptor
 	rejected      set
+	// original is the attempt that got the value chosen, if a server that had lost its disk has used the number again since.
+	original *ballot
 
 	prepared, proposed, preempted, timedOut, declined, waited engine.Moment
 }
@@ -99,9 +104,13 @@ type history struct {
 	params    Params
 	acceptors int
 	ballots   []*ballot // by number
-	learned   engine.Moments
-	votes     engine.Moments // all acceptances, in order
-	breaches  engine.Moments // decisions that broke a safety rule
+	// started has the start of each ballot, in order, and preemptions counts those that were preempted. They include reused numbers.
+	started     engine.Moments
+	preemptions int
+
+	learned  engine.Moments
+	votes    engine.Moments // all acceptances, in order
+	breaches engine.Moments // decisions that broke a safety rule
 	// chosen has the ballots that a majority has accepted, in the order in which it did. Later acceptances can't take one back.
 	chosen []*ballot
 	// masked says that the state of crashed servers is hidden from the reader.
@@ -155,7 +164,11 @@ func (h *history) add(m engine.Moment) {
 	}
 	switch b := h.ballots[i]; kind {
 	case memoPrepared: // a server that has lost its disk may reuse a ballot
-		*b = ballot{number: b.number, proposer: m.Node, wanted: value, prepared: m, value: b.value, accepted: b.accepted}
+		h.started = append(h.started, m)
+		if b.original == nil && len(b.accepted) >= h.majority() {
+			b.original = new(*b)
+		}
+		*b = ballot{number: b.number, proposer: m.Node, wanted: value, prepared: m, value: b.value, accepted: b.accepted, original: b.original}
 	case memoPromised:
 		name, value, _ := strings.Cut(value, " ")
 		number, value, _ := strings.Cut(value, " ")
@@ -165,8 +178,8 @@ func (h *history) add(m engine.Moment) {
 			b.reports = append(b.reports, report{from, voted, value})
 		}
 	case memoProposed:
-		if b.proposed = m; len(b.accepted) == 0 {
-			b.value = value
+		if b.proposed = m; value != b.value && len(b.accepted) < h.majority() {
+			b.value, b.accepted = value, nil
 		}
 	case memoAccepted:
 		h.votes = append(h.votes, m)
@@ -177,6 +190,7 @@ func (h *history) add(m engine.Moment) {
 		b.rejected = b.rejected.with(m.Node)
 	case memoPreempted:
 		b.preempted = m
+		h.preemptions++
 	case memoTimedOut:
 		b.timedOut = m
 	case memoDeclined:
@@ -247,7 +261,7 @@ func (h *history) proposals() (all []proposal) {
 	for op := range h.Recent(h.History.Count()) {
 		p, ok := op.In.(Propose)
 		switch i := slices.IndexFunc(all, func(p proposal) bool { return p.by == op.Client }); {
-		case !ok || op.Client.Index() > h.acceptors || h.Member(op.Client).ID == 0:
+		case !ok || op.Refused() || p.Value == "" || op.Client.Index() > h.acceptors || h.Member(op.Client).ID == 0:
 		case i < 0:
 			all = append(all, proposal{op.Client, engine.Plain(p.Value), op.ID, op.ID})
 		case all[i].wanted == engine.Plain(p.Value):
@@ -259,3 +273,13 @@ func (h *history) proposals() (all []proposal) {
 }
 
 func proposerEnd(id engine.NodeID) engine.End { return engine.At(id).Part("proposer") }
+
+// active returns the running servers that have a proposal in progress.
+func (h *history) active() (ids []engine.NodeID) {
+	for id, n := range engine.Each[*server](h.Running) {
+		if len(n.ops) > 0 && h.lastOf(id) != nil {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}

@@ -53,6 +53,7 @@ func (s *server) start(e engine.Start, out *engine.Out) {
 	}
 	e.Disk.Get(diskAcceptor, &s.acceptor)
 	e.Disk.Get(diskBallot, &s.ballot)
+	out.Remember(memoStarted, "", 0)
 	if e.Restart && !e.LostDisk {
 		remember(out, memoRecovered, s.Voted, "")
 	}

@@ -196,6 +196,7 @@ func (c *coordinator) precommit(i int, out *engine.Out) {
 
 // ack counts an Ack.
 func (c *coordinator) ack(from engine.NodeID, e Ack, out *engine.Out) {
+	commitstage.HandlesAck(out, e.ID)
 	i, ok := c.find(e.ID)
 	if !ok || c.txs[i].Was {
 		out.Aside("% ignores a late Ack from %.", c.ID, from)
@@ -215,11 +216,11 @@ func (c *coordinator) lacksAcks(id bank.ID, out *engine.Out) {
 		if out.Explains() {
 			out.Note("% times out waiting for % to acknowledge PreCommit for %. It treats the silence as a crash and commits.",
 				c.ID, bank.NamesOf(c.missing(&c.txs[i])), c.txs[i].Name)
+			commitstage.LacksAcks(out, c.missing(&c.txs[i]))
 		}
 		if id.N > 1 { // the first commit has a chapter anyway
 			out.Chapter("% commits without Acks", c.ID)
 		}
-		commitstage.Assumed(out, "gets no Ack in time, assumes that the silent participants have crashed, and commits")
 		c.commit(i, out)
 	}
 }
@@ -239,6 +240,7 @@ func (c *coordinator) commit(i int, out *engine.Out) {
 func (c *coordinator) abort(i int, why string, out *engine.Out) {
 	t := c.txs[i]
 	c.txs = slices.Delete(c.txs, i, i+1)
+	commitstage.Aborts(out, t.ID)
 	c.decided(&t, false, out)
 	out.CancelTimer(voteTimeout{t.ID})
 	c.sessions.Respond(t.Op, t.ID, bank.Aborted{Why: why}, out)

@@ -42,6 +42,7 @@ func (p *participant) ask(d *bank.Doubt, out *engine.Out) {
 	p.inquests = slices.DeleteFunc(p.inquests, func(q inquest) bool { return q.ID == d.ID })
 	p.inquests = append(p.inquests, inquest{ID: d.ID})
 	d.Asked = true
+	commitstage.Inquires(out, d.ID)
 	out.Broadcast(p.others(d), StateRequest{d.ID, d.Tx})
 	out.SetTimer(gathered{d.ID}, p.Params.Gather)
 }
@@ -202,6 +203,7 @@ func (p *participant) end(i int, commit bool, out *engine.Out) {
 
 // ack counts an Ack of a PreCommit that this participant has sent.
 func (p *participant) ack(from engine.NodeID, id bank.ID, out *engine.Out) {
+	commitstage.HandlesAck(out, id)
 	i, q := p.DoubtOf(id), p.inquest(id)
 	if i < 0 || q == nil || !q.Leads {
 		out.Aside("% ignores a late Ack.", p.ID)
@@ -221,7 +223,7 @@ func (p *participant) lacksAcks(id bank.ID, out *engine.Out) {
 	}
 	if out.Explains() {
 		out.Note("% times out waiting for % to acknowledge PreCommit for %. It treats the silence as a crash and commits.", p.ID, bank.NamesOf(q.Missing), p.Doubts[i].Tx)
+		commitstage.LacksAcks(out, q.Missing)
 	}
-	commitstage.Assumed(out, "gets no Ack in time, assumes that the silent participants have crashed, and commits")
 	p.end(i, true, out)
 }

@@ -142,6 +142,7 @@ func (c *coordinator) abort(i int, no engine.NodeID, why string, out *engine.Out
 	} else {
 		c.write(bank.Record{Kind: bank.Aborting, ID: t.ID, Tx: t.Name}, out)
 	}
+	commitstage.Aborts(out, t.ID)
 	c.decided(&t, false, out)
 	c.sessions.Respond(t.Op, t.ID, bank.Aborted{Why: why}, out)
 	var room, rest [bank.ParticipantsMax]engine.NodeID

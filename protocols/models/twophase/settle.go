@@ -139,6 +139,7 @@ func (p *participant) ask(d *bank.Doubt, out *engine.Out) {
 	all := bank.Participants(append(room[:0], bank.CoordinatorID()), d.Moves)
 	out.Broadcast(bank.Others(rest[:0], all, p.ID), Inquire{d.ID, d.Tx, d.Asked})
 	d.Asked = true
+	commitstage.Inquires(out, d.ID)
 	out.SetTimer(inDoubt{d.ID}, p.Params.Doubt)
 }
 
