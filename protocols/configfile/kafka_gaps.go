@@ -98,4 +98,8 @@ func doubtSmallQuorum(r *reading) {
 		r.differ(deployed.Optimistic, "The cluster has fewer than 3 controllers, and a broker is one of them. Without that broker, "+
 			"no leader can be elected, but the model's controller keeps running.", brokerIncidents...)
 	}
+	if combined && controllers <= 1 && r.number("broker") == 1 {
+		r.differ(deployed.Pessimistic, "The only broker is also the controller, so nothing can come between them. "+
+			"The model's controller, k1, is a separate node.", kafkaIsolate)
+	}
 }

@@ -3,8 +3,6 @@
 package callers
 
 import (
-	"slices"
-
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/cause"
@@ -41,16 +39,14 @@ func AllStopped(a *engine.Answer) bool {
 	return n > 0 && n == len(all(a))
 }
 
-// Apart reports whether either of two nodes is stopped, or a link between them is cut.
+// Apart reports whether two nodes can get no response from each other.
 func Apart(a *engine.Answer, from, to engine.NodeID) bool {
-	return cause.Apart(a.Past.Actions(), from, to).Happened()
+	return !cause.Reaches(&a.Snapshot, from, to)
 }
 
-// Unreachable reports whether a server is stopped, or is cut off from every client.
+// Unreachable reports whether a server is stopped, or is cut off from every running client.
 func Unreachable(a *engine.Answer, server engine.NodeID) bool {
-	clients := all(a)
-	linked := func(client engine.NodeID) bool { return !cause.Cut(a.Past.Actions(), client, server).Happened() }
-	return !cause.Runs(&a.Snapshot, server) || len(clients) > 0 && !slices.ContainsFunc(clients, linked)
+	return !cause.Runs(&a.Snapshot, server) || cause.CutOff(&a.Snapshot, server, all(a))
 }
 
 // ExplainStopped adds a sentence about the stopped clients to a conclusion, if there are any.
@@ -91,10 +87,10 @@ type Delay struct {
 	Took             engine.Duration
 }
 
-// FirstDelay returns the first acknowledged operation that took longer than usual after any fault, and that matches; a nil match accepts
-// any. It leaves out those whose own client was paused, because they say nothing about the servers. Where two faults each delay a
-// request, the page names the earlier one, so this is not the longest delay.
-func FirstDelay(a *engine.Answer, usual engine.Duration, match func(engine.Op) bool) Delay {
+// LastDelay returns the last acknowledged operation that took longer than usual after any fault, and that matches; a nil match accepts
+// any. Of several that waited at the same time, it is the slowest. It leaves out those whose own client was paused, because they say
+// nothing about the servers.
+func LastDelay(a *engine.Answer, usual engine.Duration, match func(engine.Op) bool) (last Delay) {
 	actions := a.Past.Actions()
 	fault := actions.First(cause.IsFault)
 	for id := engine.OpID(1); fault.Happened() && int(id) <= a.History.Count(); id++ {
@@ -105,11 +101,12 @@ func FirstDelay(a *engine.Answer, usual engine.Duration, match func(engine.Op) b
 			continue
 		}
 		resumes := func(m engine.Moment) bool { return m.Name == "resume" && m.Node == op.Client }
-		if !actions.From(called).Before(returned).First(resumes).Happened() {
-			return Delay{called, returned, took}
+		supersedes := called.Event > last.Returned.Event || took > last.Took
+		if supersedes && !actions.From(called).Before(returned).First(resumes).Happened() {
+			last = Delay{called, returned, took}
 		}
 	}
-	return Delay{}
+	return last
 }
 
 // Conclude says that the servers respond again after the delay.

@@ -1,17 +1,21 @@
-// Package cause says which faults are in effect, and how the clients are faring, so that an engine's answer can describe a mechanism.
-// It blames no fault: the page finds the culprit by rerunning the run. A function that finds no fault returns the zero Moment, so cmp.Or
-// can chain them.
+// Package cause says who reaches whom, since when a node has been silent, and how the clients are faring, so that an engine's answer
+// can describe a mechanism. It blames no fault: the page finds the culprit by rerunning the run. A function that finds no moment returns
+// the zero Moment, so cmp.Or can chain them.
 //
-// These say which fault is in effect after some actions. To ask about an earlier moment, pass the actions before it.
+// These read the simulator's state or the history, so a hold, total loss, a very slow link or manual control counts as a cut does. They
+// may decide a verdict, a label or a number.
 //
-//   - [Outage]: a node is down or paused.
-//   - [Absence]: it is down, paused or isolated, so no node can reach it. This also returns the words for that.
-//   - [Silence]: it is down or paused, or any of its links has a fault, so some nodes may not hear from it.
-//   - [Cut]: the link between two nodes is cut.
-//   - [Apart]: two nodes can't communicate, because of a cut link or an outage of either.
-//   - [Standing] lists all faults in effect, for any other question. [Repair] finds the action that ended one.
+//   - [Reaches], [Severed], [CutOff] and [Absence]: who can get a response from whom, now.
+//   - [Arrives] and [Quiet]: whether messages in flight will be handled.
+//   - [FellSilent]: when a silence began. Every time to detect a failure, or to fail over, starts there.
+//   - [Service]: whether a running client is still failing.
+//   - [IsFault] and [LastFault]: whether the run was interfered with at all. They exempt a few actions, and so miss no new kind of fault.
 //
-// [Service] says whether a running client is still failing.
+// These look for certain verbs among the actions, and miss whatever else has the same effect. They may only choose words.
+//
+//   - [Outage]: the action that has a node down or paused. It does tell whether a process was stopped at an earlier moment.
+//   - [Cut]: the action that has a link cut. [Apart] is either of the two.
+//   - [Repair] and [LastRepair]: the action that ended a fault.
 package cause
 
 import (

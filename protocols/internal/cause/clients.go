@@ -41,10 +41,10 @@ type Clients struct {
 // Service sums up the operations that match, as [engine.Snapshot.Service] does.
 func Service(s *engine.Snapshot, window engine.Duration, match func(engine.Op) bool) Clients {
 	var served []engine.NodeID    // the clients of which a later operation was acknowledged
-	var recovered []engine.NodeID // those for which it began after the repair
+	var recovered []engine.NodeID // those for which it began after the last change
 	var overdue, skipped, open, failed engine.Op
 	var anyInterrupted bool
-	repair := LastRepair(s.Past.Actions())
+	change := LastChange(s.Past)
 	counts := func(op engine.Op) bool { return (match == nil || match(op)) && !Abandoned(s, op) }
 	c := Clients{Service: s.Service(window, func(op engine.Op) bool { // newest first
 		if !counts(op) {
@@ -54,8 +54,8 @@ func Service(s *engine.Snapshot, window engine.Duration, match func(engine.Op) b
 		switch age := s.Since(s.Past.Called(op.ID)); {
 		case op.Failed():
 			recent := s.Since(s.Past.Returned(op.ID)) < window
-			// A request can time out long after the repair, when its client is being served again.
-			leftover := age >= window && s.Past.Called(op.ID).Event < repair.Event && slices.Contains(recovered, op.Client)
+			// A request can time out long after a repair, when its client is being served again.
+			leftover := age >= window && s.Past.Called(op.ID).Event < change.Event && slices.Contains(recovered, op.Client)
 			if failed.ID == 0 && recent && !leftover && !stopped(s.Member(op.Client)) {
 				failed = op
 			}
@@ -65,10 +65,10 @@ func Service(s *engine.Snapshot, window engine.Duration, match func(engine.Op) b
 			}
 		case op.Acknowledged():
 			served = append(served, op.Client)
-			if s.Past.Called(op.ID).Event > repair.Event {
+			if s.Past.Called(op.ID).Event > change.Event {
 				recovered = append(recovered, op.Client)
 			}
-		case age >= window || s.Impaired && isolated(s, op.Client):
+		case age >= window || s.Member(op.Client).Outside && isolated(s, op.Client):
 			overdue = op
 		default:
 			open = op
@@ -87,11 +87,6 @@ func Service(s *engine.Snapshot, window engine.Duration, match func(engine.Op) b
 		}
 	}
 	return c
-}
-
-func isolated(s *engine.Snapshot, id engine.NodeID) bool {
-	m := linkFault(s.Past.Actions(), id)
-	return m.Name == "isolate" && m.Node == id && s.Member(id).Outside
 }
 
 func (c *Clients) stuckAt(s *engine.Snapshot, op engine.Op) {
@@ -114,17 +109,4 @@ func (c *Clients) ExplainWait(a *engine.Answer) {
 	client, called := c.Stuck.Client, a.Past.Called(c.Stuck.ID)
 	a.Because(called, "", "% starts a request", client)
 	a.Because(a.Past.Present(), engine.At(client), "% still has no response after %", client, a.Since(called))
-}
-
-// Quiet reports whether no message can arrive until a fault is repaired.
-func Quiet(s *engine.Snapshot) bool {
-	return !slices.ContainsFunc(s.Running.InFlight(), func(e engine.Envelope) bool {
-		return Runs(s, e.To) && !Cut(s.Past.Actions(), e.From, e.To).Happened()
-	})
-}
-
-// Runs reports whether a node exists, and is neither down nor paused.
-func Runs(s *engine.Snapshot, id engine.NodeID) bool {
-	m := s.Member(id)
-	return m.ID != 0 && !m.Down && !m.Paused
 }

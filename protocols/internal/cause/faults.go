@@ -17,18 +17,33 @@ func Nodes(action engine.Moment) (ids []engine.NodeID) {
 	return ids
 }
 
-// IsFault is [engine.IsFault] without the actions that return a link or a speed to normal.
-func IsFault(m engine.Moment) bool {
-	restores := m.Name == "link" && !strings.Contains(strings.TrimSuffix(m.Text, " both=true"), "=") ||
-		m.Name == "slow" && strings.HasSuffix(m.Text, "=100%")
-	return engine.IsFault(m) && !restores
+// isChange matches the actions that change the cluster or its network, which all do but loads and commands.
+func isChange(m engine.Moment) bool { return !engine.Is("load", "command", "reseed")(m) }
+
+// LastChange returns the last action that was neither a load nor a command.
+func LastChange(past engine.Past) engine.Moment { return past.Actions().Last(isChange) }
+
+// IsFault matches every action that may do harm: all but loads, commands and those that return something to normal.
+func IsFault(m engine.Moment) bool { return isChange(m) && !IsRepair(m) }
+
+// IsRepair is [engine.IsRepair] with the actions that return a link, a speed, a clock or a node's control to normal.
+func IsRepair(m engine.Moment) bool {
+	switch m.Name {
+	case "link":
+		return !strings.Contains(strings.TrimSuffix(m.Text, " both=true"), "=")
+	case "slow", "skew":
+		return strings.HasSuffix(m.Text, "=100%") && strings.Count(m.Text, "=") == 1
+	case "manual":
+		return strings.HasSuffix(m.Text, " off")
+	}
+	return engine.IsRepair(m)
 }
 
 func stops(m engine.Moment) bool { return engine.Is("crash", "lose", "remove", "pause")(m) }
 
 func cuts(m engine.Moment) bool { return engine.Is("partition", "isolate", "cut")(m) }
 
-// LastFault returns the last action that harmed a node or the network.
+// LastFault returns the last action that [IsFault] matches.
 func LastFault(past engine.Past) engine.Moment { return past.Actions().Last(IsFault) }
 
 // Repair returns the action that ended a fault, if there is one.
@@ -42,12 +57,10 @@ func Repair(actions engine.Moments, fault engine.Moment) engine.Moment {
 			return m.Node == fault.Node && engine.Is("restart", "resume")(m)
 		case cuts(fault):
 			return m.Name == "heal" && (m.Node == 0 || fault.Name == "cut" && names(m, Nodes(fault)...))
-		case fault.Name == "link":
-			return m.Name == "link" && !IsFault(m) && names(m, Nodes(fault)...)
-		case fault.Name == "slow":
-			return m.Name == "slow" && !IsFault(m) && m.Node == fault.Node
+		case fault.Name == "hold":
+			return m.Name == "release"
 		}
-		return fault.Name == "hold" && m.Name == "release"
+		return m.Name == fault.Name && IsRepair(m) && names(m, Nodes(fault)...)
 	})
 }
 
@@ -70,23 +83,4 @@ func after(m engine.Moment) engine.Moment { return engine.Moment{Event: m.Event 
 func names(action engine.Moment, ids ...engine.NodeID) bool {
 	named := Nodes(action)
 	return !slices.ContainsFunc(ids, func(id engine.NodeID) bool { return !slices.Contains(named, id) })
-}
-
-// hits reports whether an action names one of these nodes, or names a region, whose nodes a snapshot does not list.
-func hits(action engine.Moment, ids ...engine.NodeID) bool {
-	named := Nodes(action)
-	return len(named) == 0 || slices.ContainsFunc(ids, func(id engine.NodeID) bool { return slices.Contains(named, id) })
-}
-
-// lasts reports whether an action is a fault that is still in effect after some actions.
-func lasts(actions engine.Moments, m engine.Moment) bool {
-	return IsFault(m) && !engine.Is("drop", "delay", "duplicate", "skew")(m) && !Repair(actions, m).Happened()
-}
-
-// Inside matches the actions that don't concern clients alone, unless they concern one of these.
-func Inside(s *engine.Snapshot, clients ...engine.NodeID) func(engine.Moment) bool {
-	return func(m engine.Moment) bool {
-		other := func(id engine.NodeID) bool { return s.Member(id).Outside && !slices.Contains(clients, id) }
-		return m.Name == "partition" || !slices.ContainsFunc(Nodes(m), other)
-	}
 }

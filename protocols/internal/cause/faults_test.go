@@ -37,12 +37,12 @@ func TestFaultsInEffectAgreeWithTheSimulator(t *testing.T) {
 			if m, got := s.Member(a), cause.Outage(s.Past.Actions(), a); got.Happened() != (m.Down || m.Paused) {
 				t.Fatalf("after %s, %+v has the outage %q", line, m, got.Text)
 			}
-			_, how := cause.Absence(s.Past.Actions(), a)
+			how := cause.Absence(s, a)
 			for _, b := range ids {
 				want := slices.ContainsFunc(w.Links(), func(l sim.LinkView) bool {
 					return l.State == sim.LinkCut && (l.From == a && l.To == b || l.From == b && l.To == a)
 				})
-				if how == "is isolated" && a != b && !want {
+				if how == "is isolated" && a != b && cause.Runs(s, b) && !want {
 					t.Fatalf("after %s, %v is isolated, although it reaches %v", line, a, b)
 				}
 				if got := cause.Cut(s.Past.Actions(), a, b); got.Happened() != want {

@@ -1,6 +1,7 @@
 package discovery
 
 import (
+	"cmp"
 	"slices"
 
 	"quorumlab/protocols/engine"
@@ -51,7 +52,7 @@ type survey struct {
 	*Registry
 	callers        int // that are running
 	stale, missing []entry
-	unreachable    []entry // listed and running, but behind a cut link
+	unreachable    []entry // listed and running, but out of reach
 	calls          cause.Clients
 	removal        Removal // of the first stale or missing instance, or else of the last that was delisted
 	lostLeader     engine.Moment
@@ -66,8 +67,8 @@ func (s *survey) dead(id engine.NodeID) bool {
 // Answer adds the counters that all registries share, and concludes.
 func (r *Registry) Answer(a *engine.Answer) {
 	s := survey{Answer: a, Registry: r, calls: cause.Service(&a.Snapshot, window, isCall)}
-	instances, actions := a.OfRole("instance"), a.Past.Actions()
-	if !r.Leaderless && r.Serving != 0 && !s.reachesMajority(actions, r.Serving) { // it has not noticed yet
+	instances := a.OfRole("instance")
+	if !r.Leaderless && r.Serving != 0 && !s.reachesMajority(r.Serving) { // it has not noticed yet
 		r.Serving = 0
 	}
 	for id, c := range engine.Each[lister](a.Running) {
@@ -81,7 +82,7 @@ func (r *Registry) Answer(a *engine.Answer) {
 		for _, i := range c.List() {
 			if s.dead(i) {
 				s.stale = append(s.stale, entry{id, i})
-			} else if a.Impaired && cause.Cut(actions, id, i).Happened() {
+			} else if cause.Severed(&a.Snapshot, id, i) {
 				s.unreachable = append(s.unreachable, entry{id, i})
 			}
 		}
@@ -138,46 +139,53 @@ func (s *survey) explainLostDisks() {
 
 // Alone reports whether a network fault keeps a node from every running server, which it may not have noticed.
 func Alone(a *engine.Answer, id engine.NodeID) bool {
-	return a.Impaired && !slices.ContainsFunc(a.OfRole("server"), func(server engine.NodeID) bool {
-		return !cause.Apart(a.Past.Actions(), id, server).Happened()
-	})
+	return cause.CutOff(&a.Snapshot, id, a.OfRole("server"))
 }
 
-// findFailover finds the start of the current or the last time without a working leader: when the old leader lost its majority. If it
-// never did, that is the last fault among the servers.
+// findFailover finds the start of the current or the last time without a working leader: when the old leader lost touch with a majority.
+// If it never did, that is the last fault among the servers.
 func (s *survey) findFailover() {
-	elections, actions := s.Past.Remembered(Elected), s.Past.Actions()
+	elections, end := s.Past.Remembered(Elected), s.Past.Present()
+	end.Event++
 	if s.Serving != 0 && !s.Leaderless {
 		s.elected = elections.Last(nil)
-		elections, actions = elections.Before(s.elected), actions.Before(s.elected)
+		elections, end = elections.Before(s.elected), s.elected
 	} else if s.Serving != 0 {
 		return
 	}
 	old := elections.Last(nil)
-	s.lostLeader = s.duringTerm(actions, old).Last(func(m engine.Moment) bool {
-		before := actions.Before(m)
-		return old.Happened() && amongServers(m) && s.reachesMajority(before, old.Node) && !s.reachesMajority(actions[:len(before)+1], old.Node)
-	})
+	if old.Happened() {
+		stepsDown := func(m engine.Moment) bool { return m.Node == old.Node && m.Event > old.Event }
+		s.lostLeader = s.lostMajority(old, cmp.Or(s.Past.Statuses().From(old).Before(end).First(stepsDown), end))
+	}
 	if !s.lostLeader.Happened() {
-		s.lostLeader = actions.From(old).Last(amongServers)
+		s.lostLeader = s.Past.Actions().From(old).Before(end).Last(amongServers)
 	}
 }
 
-// duringTerm returns the actions from a leader's election until it crashed or stepped down, with the crash. After that, it makes no
-// difference whether that server reaches a majority.
-func (s *survey) duringTerm(actions engine.Moments, elected engine.Moment) engine.Moments {
-	term := actions.From(elected)
-	steppedDown := s.Past.Statuses().From(elected).First(func(m engine.Moment) bool {
-		return m.Node == elected.Node && m.Event > elected.Event
+// lostMajority returns the action since which a leader had been in touch with too few servers, at the end of its term.
+func (s *survey) lostMajority(elected, end engine.Moment) engine.Moment {
+	leader, servers := elected.Node, s.OfRole("server")
+	faults := slices.DeleteFunc(slices.Clone(s.Past.Actions().From(elected).Before(end)), func(m engine.Moment) bool { return !amongServers(m) })
+	var losses engine.Moments // of one follower each
+	for _, id := range servers {
+		if id == leader {
+			continue
+		}
+		sent := min(s.Past.Heard(id, leader, end).N, s.Past.Heard(leader, id, end).N)
+		losses = append(losses, faults.From(engine.Moment{Event: sent + 1}).First(func(m engine.Moment) bool {
+			return cause.Concerns(m, leader) && len(cause.Nodes(m)) == 1 || cause.Concerns(m, id)
+		}))
+	}
+	return faults.First(func(m engine.Moment) bool {
+		inTouch := len(servers)
+		for _, loss := range losses {
+			if loss.Happened() && loss.Event <= m.Event {
+				inTouch--
+			}
+		}
+		return 2*inTouch <= len(servers)
 	})
-	if steppedDown.Happened() {
-		term = term.Before(steppedDown)
-	}
-	crash := slices.IndexFunc(term, func(m engine.Moment) bool { return m.Node == elected.Node && engine.Is("crash", "lose")(m) })
-	if crash >= 0 {
-		return term[:crash+1]
-	}
-	return term
 }
 
 func amongServers(m engine.Moment) bool {

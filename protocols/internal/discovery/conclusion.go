@@ -27,7 +27,7 @@ func (s *survey) conclude() {
 		e := s.unreachable[0]
 		s.Conclude(engine.Degraded, "Unreachable", "% lists %, but can't reach it", e.caller, e.instance)
 		s.explainFailures()
-		s.explainFailedCall(e.caller, cause.Cut(s.Past.Actions(), e.caller, e.instance))
+		s.explainFailedCall(e.caller, cause.FellSilent(s.Past, e.caller, e.instance, now))
 		s.Because(now, engine.At(e.caller), "% keeps % in its round robin", e.caller, e.instance)
 	case !slices.ContainsFunc(s.OfRole("instance"), func(id engine.NodeID) bool { return !s.dead(id) }):
 		s.Conclude(engine.Degraded, "No instances", "No instance is left to serve a call")
@@ -73,7 +73,7 @@ func (s *survey) unavailable() {
 			lack, effect = " but none ready", "no caller can fetch the registry"
 			frozen = "A server that restarts without its peers waits for instances to register before it serves lookups"
 		}
-	case slices.ContainsFunc(running, func(id engine.NodeID) bool { return s.reachesMajority(s.Past.Actions(), id) }):
+	case slices.ContainsFunc(running, s.reachesMajority):
 		label, what, lack = "No leader", "The registry has no leader", " but no leader"
 	case 2*len(running) > len(servers):
 		lack = " but no majority connected"
@@ -168,8 +168,7 @@ func (s *survey) working() {
 			cause.Between(s.lostLeader, s.elected))
 		failovers := len(s.Past.Remembered(Elected)) - 1
 		if failovers > 1 {
-			s.Label = engine.Sprint("% failovers", failovers)
-			s.Explain("That was the last of %.", s.Label)
+			s.Explain("That was the last of % failovers.", failovers)
 		}
 		if back.Happened() && r.Dropped.Event > s.lostLeader.Event {
 			s.Explain("% lost its %, and was unlisted for %.", r.Instance, s.Entry, cause.Between(r.Dropped, back))
@@ -189,7 +188,7 @@ func (s *survey) working() {
 	case timedOut.Failed > 0:
 		s.Conclude(engine.Good, "Calls resumed", "Calls failed for a while, but every instance stayed listed")
 		s.explainFailures()
-		s.Because(timedOut.FirstFailure, "", "A call from % is the first to time out", timedOut.FirstFailure.Node)
+		s.Because(timedOut.LastFailure, "", "A call from % is the last to time out", timedOut.LastFailure.Node)
 		s.explainCachedCall(0, timedOut.LastFailure)
 		s.Because(now, s.Store, "Every running instance is listed")
 	default:
@@ -203,7 +202,7 @@ func (s *survey) working() {
 func (s *survey) delisted() {
 	r := s.removal
 	label, title := "Delisted", engine.Sprint("Callers no longer list %", r.Instance)
-	if engine.Is("isolate", "partition", "cut")(r.Failed) {
+	if r.Failed.Happened() && !s.dead(r.Instance) {
 		label = "Cut off, delisted"
 	}
 	switch lag := cause.Between(r.Removed, r.Delisted); {

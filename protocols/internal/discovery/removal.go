@@ -2,6 +2,7 @@ package discovery
 
 import (
 	"cmp"
+	"slices"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/cause"
@@ -37,35 +38,40 @@ func (r *Removal) After(m engine.Moment) string {
 	return engine.Sprint("% after %", cause.Between(r.Failed, m).Rounded(), what)
 }
 
-// reachesMajority reports whether a node can exchange messages with a majority of the servers after some actions.
-func (s *survey) reachesMajority(actions engine.Moments, id engine.NodeID) bool {
+// reachesMajority reports whether a node can exchange messages with a majority of the servers.
+func (s *survey) reachesMajority(id engine.NodeID) bool {
 	servers, reached := s.OfRole("server"), 0
 	for _, server := range servers {
-		if !cause.Apart(actions, id, server).Happened() {
+		if cause.Reaches(&s.Snapshot, id, server) {
 			reached++
 		}
 	}
 	return 2*reached > len(servers)
 }
 
-// silent reports whether an instance is not running after some actions, or its links to a majority of the servers are cut.
-func (s *survey) silent(actions engine.Moments, id engine.NodeID) bool {
-	servers, cut := s.OfRole("server"), 0
-	for _, server := range servers {
-		if cause.Cut(actions, id, server).Happened() {
-			cut++
+// fellSilent returns the action since which no news of an instance had reached the registry, just before a moment. Under a leader, a
+// server's news counts only up to its last message to the leader.
+func (s *survey) fellSilent(id engine.NodeID, at engine.Moment) engine.Moment {
+	leader, sent := s.Past.Remembered(Elected).Before(at).Last(nil).Node, int64(0)
+	for _, server := range s.OfRole("server") {
+		until := at
+		if leader != 0 && server != leader {
+			until.Event = s.Past.Heard(leader, server, at).N + 1
 		}
+		sent = max(sent, s.Past.Heard(server, id, until).N)
 	}
-	return 2*cut > len(servers) || cause.Outage(actions, id).Happened()
+	return s.Past.Actions().Before(at).From(engine.Moment{Event: sent + 1}).First(func(m engine.Moment) bool {
+		named := cause.Nodes(m)
+		withServer := slices.ContainsFunc(named, func(other engine.NodeID) bool { return other.Letter() == fleet.Server })
+		return cause.IsFault(m) && slices.Contains(named, id) && (len(named) == 1 || withServer)
+	})
 }
 
 // failure returns the moment since which an instance had been out of service or silent, just before another moment.
 func (s *survey) failure(id engine.NodeID, at engine.Moment) (since engine.Moment) {
 	actions, own := s.Past.Actions().Before(at), func(m engine.Moment) bool { return m.Node == id }
 	restart := actions.Last(func(m engine.Moment) bool { return own(m) && m.Name == "restart" })
-	for n := len(actions); n > 0 && s.silent(actions[:n], id); n-- {
-		since = actions[n-1]
-	}
+	since = cmp.Or(s.fellSilent(id, at), cause.Outage(actions, id))
 	command := s.Past.Handled(fleet.Stop{}).From(restart).Before(at).First(own)
 	if command.Happened() {
 		command.Name = stopped

@@ -56,13 +56,7 @@ func (t *Traffic) ConcludeCalm(a *engine.Answer, healthy string) {
 	case ConcludeStopped(a, t.LastSuccess), t.Served == 0:
 	case t.Spells > 0:
 		a.Conclude(engine.Good, "Recovered", "Requests succeed again, after %", t.Trouble())
-		if t.Spells > 1 { // each may have a fault to be named
-			a.Label = engine.Sprint("Recovered % times", t.Spells)
-		}
-		a.Because(t.firstSpell.First, "", "Requests begin to fail")
-		if t.Spells > 1 {
-			a.Because(t.lastSpell.First, "", "Another spell of failures begins")
-		}
+		a.Because(t.LastSpell.First, "", "Requests begin to fail")
 		t.BecauseRecovered(a)
 	case t.Late >= spellMin:
 		a.Conclude(engine.Good, "Caught up", "Requests succeed, but % were held up, for as long as %", t.Late, slowest.took())
@@ -80,13 +74,13 @@ func (t *Traffic) Trouble() string {
 	if t.Spells > 1 {
 		return engine.Sprint("% spells of failures", t.Spells)
 	}
-	return engine.Sprint("% failures", t.lastSpell.Count)
+	return engine.Sprint("% failures", t.LastSpell.Count)
 }
 
 // BecauseRecovered adds the first success after the last of the Spells, at the client that failed last.
 func (t *Traffic) BecauseRecovered(a *engine.Answer) {
 	var first engine.Moment
-	failure := t.lastSpell.Last
+	failure := t.LastSpell.Last
 	for op := range a.Recent(a.History.Count()) {
 		if op.Client != failure.Node || !op.Acknowledged() || !t.match(op) {
 			continue

@@ -1,9 +1,8 @@
 package serving
 
 import (
-	"strings"
-
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/cause"
 )
 
 // LastFault returns the first event of the latest incident: a fault, a load on top of an earlier one, or a command that matches.
@@ -24,7 +23,7 @@ func FaultBefore(s *engine.Snapshot, limit engine.Moment, commands ...func(engin
 	actions := s.Past.Actions()
 	firstLoad := actions.First(engine.Is("load"))
 	for _, m := range actions {
-		if engine.IsFault(m) && !undoes(m) || m.Name == "load" && m.At > firstLoad.At {
+		if cause.IsFault(m) || m.Name == "load" && m.At > firstLoad.At {
 			consider(m)
 		}
 	}
@@ -46,10 +45,6 @@ func LastCall(s *engine.Snapshot, id engine.NodeID, match func(engine.Op) bool) 
 		}
 	}
 	return engine.Moment{}
-}
-
-func undoes(m engine.Moment) bool {
-	return engine.IsRepair(m) || m.Name == "slow" && strings.Contains(m.Text, " speed=100%") || m.Name == "link" && !strings.Contains(m.Text, "=")
 }
 
 func eachCall(s *engine.Snapshot, matches []func(engine.Op) bool, visit func(engine.Moment)) {

@@ -1,34 +1,38 @@
 package serving
 
 import (
+	"slices"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/cause"
 )
 
-// Absence says what keeps a node from all others: "is down", "is paused" or "is isolated". It returns "" if one can reach it.
-func Absence(s *engine.Snapshot, id engine.NodeID) string {
-	_, how := cause.Absence(s.Past.Actions(), id)
-	return how
-}
-
-// Obstacle says why one node can get no response from another: "n1 is down", or "c1 can't reach n1". It returns "" if it can. Whether
-// the first node runs makes no difference.
+// Obstacle says why one node can get no response from another: "n1 is down", or "c1 can't reach n1". It returns "" if it can. That the
+// first node has stopped is no obstacle.
 func Obstacle(s *engine.Snapshot, from, to engine.NodeID) string {
-	cut := s.Impaired && cause.Cut(s.Past.Actions(), from, to).Happened()
-	if !cut && cause.Runs(s, to) {
+	if cause.Reaches(s, from, to) {
 		return ""
 	}
-	if how := Absence(s, to); how != "" {
+	switch how := cause.Absence(s, to); {
+	case how != "" && !(cause.Severed(s, from, to) && how == cause.Absence(s, from) && !isolates(s, to)):
 		return to.String() + " " + how
+	case cause.Severed(s, from, to):
+		return engine.Sprint("% can't reach %", from, to)
 	}
-	if !cut {
-		return to.String() + " is down"
-	}
-	return engine.Sprint("% can't reach %", from, to)
+	return ""
 }
 
-// Barrier says why none of some nodes can get a response from any of some others. It returns "" if one can, or if a list is empty.
+// isolates reports whether the last action that names a node isolates it. Of two nodes that are both alone, that is the one to name.
+func isolates(s *engine.Snapshot, id engine.NodeID) bool {
+	return s.Past.Actions().Last(func(m engine.Moment) bool { return cause.IsFault(m) && cause.Concerns(m, id) }).Name == "isolate"
+}
+
+// Barrier says why none of some nodes can get a response from any of some others. It returns "" if one can, or if a list is empty. Those
+// of the former that have stopped don't count, unless all have.
 func Barrier(s *engine.Snapshot, from, to []engine.NodeID) (clause string) {
+	if running := slices.DeleteFunc(slices.Clone(from), func(id engine.NodeID) bool { return !cause.Runs(s, id) }); len(running) > 0 {
+		from = running
+	}
 	for _, server := range to {
 		for _, client := range from {
 			clause = Obstacle(s, client, server)

@@ -54,11 +54,11 @@ type Traffic struct {
 
 	Latest, Worst Spell // the last spell, and the one with the most failures
 	Spells        int   // how many have had at least spellMin failures
+	LastSpell     Spell // of those
 	LastSuccess   engine.Moment
 	P99           engine.Duration // includes failed requests, and open ones at their age
 
 	lastServed, slowestServed, oldestOverdue request
-	firstSpell, lastSpell                    Spell // of those that Spells counts
 	match                                    func(engine.Op) bool
 }
 
@@ -124,11 +124,8 @@ func Measure(s *engine.Snapshot, since engine.Moment, overdue engine.Duration, m
 		if spell.Count == spellMin {
 			t.Spells++
 		}
-		if spell.Count >= spellMin {
-			t.firstSpell = spell
-		}
 		if spell.Count >= spellMin && t.Spells == 1 {
-			t.lastSpell = spell
+			t.LastSpell = spell
 		}
 		if spell.Count > t.Worst.Count {
 			t.Worst = spell

@@ -103,7 +103,7 @@ func (s *Store) StaleRead(prefix string) {
 		return
 	}
 	verdict, continues := engine.Degraded, latest.ID == lastStale.ID && latest.ID != read.ID
-	if len(s.Violations) > 0 || continues && s.Impaired && !slices.Contains(s.silent, read.Client) {
+	if len(s.Violations) > 0 || continues && s.divided() && !slices.Contains(s.silent, read.Client) {
 		verdict = engine.Broken
 	}
 	for _, c := range s.Counters {
@@ -131,6 +131,13 @@ func (s *Store) StaleRead(prefix string) {
 	case latest.ID > lastStale.ID:
 		s.Because(s.Past.Returned(latest.ID), "", "%'s latest read returns %, which was up to date at the time", read.Client, s.found(latest))
 	}
+}
+
+// divided reports whether a link is faulty, or any two running nodes don't reach each other.
+func (s *Store) divided() bool {
+	return s.Impaired || slices.ContainsFunc(s.IDs, func(a engine.NodeID) bool {
+		return slices.ContainsFunc(s.IDs, func(b engine.NodeID) bool { return cause.Severed(&s.Snapshot, a, b) })
+	})
 }
 
 // ExplainOutage adds to a conclusion about harm that requests are failing too, if they are.

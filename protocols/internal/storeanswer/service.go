@@ -44,11 +44,13 @@ func (s *Store) examine(client engine.NodeID) {
 	}
 }
 
-// stillFails reports whether a request has failed, and no repair has brought the service back since.
+// stillFails reports whether a request has failed, unless the cluster has changed since and has then served the same client.
 func (s *Store) stillFails(op engine.Op) bool {
-	repair := s.Past.Actions().From(s.Past.Returned(op.ID)).Last(engine.IsRepair)
-	repaired := repair.Happened() && s.Clients.LastSuccess.Event > repair.Event
-	return op.Failed() && s.counts(op) && !repaired
+	if !op.Failed() || !s.counts(op) {
+		return false
+	}
+	change, served := cause.LastChange(s.Past), s.Last(func(later engine.Op) bool { return later.Client == op.Client })
+	return change.Event < s.Past.Returned(op.ID).Event || served.ID == 0 || s.Past.Returned(served.ID).Event < change.Event
 }
 
 // Failing reports whether an outage continues.
@@ -111,14 +113,21 @@ func (s *Store) Idle() bool {
 		return false
 	}
 	s.Conclude(engine.Good, "Idle", "No client is sending requests, and no acknowledged write is lost")
-	faults := cause.Standing(s.Past.Actions()).From(s.Clients.LastSuccess)
-	if faults.Last(func(m engine.Moment) bool { return m.Name != "slow" && cause.Inside(&s.Snapshot)(m) }).Happened() {
+	if cause.LastFault(s.Past).Event > s.Clients.LastSuccess.Event && !s.intact() {
 		s.Conclude(engine.Degraded, "Untested", "No client is sending requests, and none has succeeded since a fault")
 	}
 	s.explainSilence()
 	s.BecauseServed(s.Last(s.counts))
 	s.Because(s.Past.Present(), engine.At(s.silent[0]), "No request follows from %", prose.Nodes(s.silent))
 	return true
+}
+
+// intact reports whether all servers run, and reach each other.
+func (s *Store) intact() bool {
+	servers := s.Select(func(m engine.Member) bool { return !m.Outside })
+	return !slices.ContainsFunc(servers, func(id engine.NodeID) bool {
+		return cause.Absence(&s.Snapshot, id) != "" || len(s.Reachable(id, servers...)) < len(servers)
+	})
 }
 
 func (s *Store) explainSilence() {
@@ -136,11 +145,13 @@ func (s *Store) Recovered() bool {
 	if s.Clients.Failed == 0 && s.Clients.Slowest < s.patience {
 		return false
 	}
-	var first engine.Op // that failed, or else that was the slowest
+	var first engine.Op // of the latest requests in a row that failed or were overdue
 	for op := range s.Recent(s.History.Count()) {
-		slowest := s.Clients.Failed == 0 && cause.Between(s.Past.Called(op.ID), s.Past.Returned(op.ID)) == s.Clients.Slowest
-		if (op.Failed() || slowest) && s.counts(op) {
+		overdue := cause.Between(s.Past.Called(op.ID), s.Past.Returned(op.ID)) >= s.patience
+		if (op.Failed() || overdue) && s.counts(op) {
 			first = op
+		} else if first.ID != 0 && op.Client == first.Client && cause.Between(s.Past.Called(op.ID), s.Past.Called(first.ID)) >= s.patience {
+			break
 		}
 	}
 	if first.ID == 0 || s.Past.Returned(first.ID).Event > s.Clients.LastSuccess.Event {
@@ -171,23 +182,22 @@ func (s *Store) Cost() {
 
 // severalFaults reports whether faults have struck at different times. A total may then come from one that the card does not name.
 func (s *Store) severalFaults() bool {
-	return s.Past.Actions().First(engine.IsFault).At != s.Past.Actions().Last(engine.IsFault).At
+	return s.Past.Actions().First(cause.IsFault).At != cause.LastFault(s.Past).At
 }
 
 // Reachable returns those of some nodes from which a node can get a response.
 func (s *Store) Reachable(from engine.NodeID, ids ...engine.NodeID) []engine.NodeID {
-	return slices.DeleteFunc(slices.Clone(ids), func(id engine.NodeID) bool { return cause.Apart(s.Past.Actions(), from, id).Happened() })
+	return slices.DeleteFunc(slices.Clone(ids), func(id engine.NodeID) bool { return !cause.Reaches(&s.Snapshot, from, id) })
 }
 
 // Absence says why a node hears from none of some peers: it "is down", "is paused" or "is cut off". It is empty if none of that holds.
 func (s *Store) Absence(id engine.NodeID, peers ...engine.NodeID) string {
-	cut := func(peer engine.NodeID) bool { return cause.Cut(s.Past.Actions(), id, peer).Happened() }
 	switch m := s.Member(id); {
 	case m.Paused:
 		return "is paused"
 	case m.Down || m.ID == 0:
 		return "is down"
-	case slices.ContainsFunc(peers, cut) && len(s.Reachable(id, peers...)) == 0:
+	case cause.CutOff(&s.Snapshot, id, peers):
 		return "is cut off"
 	}
 	return ""
@@ -202,7 +212,7 @@ func (s *Store) Obstacles(from engine.NodeID, ids ...engine.NodeID) string {
 			down = append(down, id)
 		case m.Paused:
 			paused = append(paused, id)
-		case cause.Cut(s.Past.Actions(), from, id).Happened():
+		case cause.Severed(&s.Snapshot, from, id):
 			cut = append(cut, id)
 		}
 	}
@@ -227,13 +237,11 @@ func But(rule, obstacles string) string {
 	return rule + ", but " + obstacles
 }
 
-// After says how long it took until an event, from when a node could no longer get a response from another: " after 2 s". noticed is
-// when it acted on that. The result is empty if the two had not been apart by then.
+// After says how long it took until an event, from when a node fell silent to a watcher: " after 2 s". noticed is when the watcher acted
+// on that. The result is empty if no action accounts for the silence.
 func (s *Store) After(watcher, silent engine.NodeID, noticed, event engine.Moment) string {
-	for actions := s.Past.Actions().Before(noticed); len(actions) > 0; actions = actions[:len(actions)-1] {
-		if since := cause.Apart(actions, watcher, silent); since.Happened() {
-			return " after " + engine.Sprint("%", cause.Between(since, event).Rounded())
-		}
+	if since := cause.FellSilent(s.Past, watcher, silent, noticed); since.Happened() {
+		return " after " + engine.Sprint("%", cause.Between(since, event).Rounded())
 	}
 	return ""
 }

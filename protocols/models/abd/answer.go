@@ -93,7 +93,7 @@ func explainAsked(a *engine.Answer, client engine.NodeID) {
 	sentBy := func(m engine.Moment) bool { return m.Node == client }
 	request := a.Past.Sent(register.GetMsg{}).Last(sentBy)
 	request = cmp.Or(a.Past.Sent(register.PutMsg{}).From(request).Last(sentBy), request)
-	if _, how := cause.Absence(a.Past.Actions(), request.Peer); how != "" {
+	if how := cause.Absence(&a.Snapshot, request.Peer); how != "" {
 		a.Explain("% has asked %, which %.", client, request.Peer, how)
 	} else if request.Happened() {
 		a.Explain("% has asked %.", client, request.Peer)

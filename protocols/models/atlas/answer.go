@@ -117,11 +117,10 @@ func reachesMirror(a *engine.Answer, id engine.NodeID) bool {
 // blindMirror names what gets no reports: "Atlas", or only the mirror that evaluates the rules. It returns "" if that mirror can get some.
 func blindMirror(a *engine.Answer) string {
 	publisher, evaluator := engine.ID('p', 1), lastEvaluation(a, a.Past.Present()).Node
-	linked := func(id engine.NodeID) bool { return !cause.Cut(a.Past.Actions(), id, publisher).Happened() }
 	switch {
-	case !reachesMirror(a, publisher) || !slices.ContainsFunc(a.OfRole("instance"), linked):
+	case !reachesMirror(a, publisher) || cause.CutOff(&a.Snapshot, publisher, a.OfRole("instance")):
 		return "Atlas"
-	case evaluator != 0 && !linked(evaluator):
+	case evaluator != 0 && cause.Severed(&a.Snapshot, evaluator, publisher):
 		return evaluator.String()
 	}
 	return ""

@@ -29,7 +29,9 @@ func outageOf(a *engine.Answer) (o outage) {
 	for _, id := range a.OfRole("instance") {
 		consider(cause.Outage(actions, id))
 		for _, client := range a.OfRole("visitors") {
-			consider(cause.Cut(actions, client, id))
+			if cause.Severed(&a.Snapshot, client, id) {
+				consider(cause.FellSilent(a.Past, client, id, a.Past.Present()))
+			}
 		}
 	}
 	o.unreachable = o.since.Happened()
@@ -63,7 +65,7 @@ func ofInstance(verb string) func(engine.Moment) bool {
 
 // slowSince returns the last action that has an instance slow after some actions.
 func slowSince(actions engine.Moments) engine.Moment {
-	return cause.Standing(actions).Last(ofInstance("slow"))
+	return actions.Last(func(m engine.Moment) bool { return ofInstance("slow")(m) && !cause.Repair(actions, m).Happened() })
 }
 
 // A detection is the latest alert, and the start of the trouble that its rule measures.

@@ -2,7 +2,6 @@ package bigtable
 
 import (
 	"cmp"
-	"slices"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
@@ -99,8 +98,7 @@ func answer(a *engine.Answer) {
 // withoutChubby reports whether Chubby is stopped, or cut off from every tablet server.
 func withoutChubby(a *engine.Answer) bool {
 	chubby := engine.ID('k', 1)
-	linked := func(id engine.NodeID) bool { return !cause.Cut(a.Past.Actions(), id, chubby).Happened() }
-	return !cause.Runs(&a.Snapshot, chubby) || !slices.ContainsFunc(a.OfRole("server"), linked)
+	return !cause.Runs(&a.Snapshot, chubby) || cause.CutOff(&a.Snapshot, chubby, a.OfRole("server"))
 }
 
 // crashedServerOf returns the server that last loaded a tablet if it has crashed since, or else 0.
@@ -147,7 +145,7 @@ func explainServing(a *engine.Answer, t *table, lastSuccess engine.Moment) {
 	loads, now, master := a.Past.Remembered(memoLoaded), a.Past.Present(), engine.ID('m', 1)
 	moved := loads.Last(func(m engine.Moment) bool { return m.At > 0 })
 	major := a.Past.Remembered(memoMajor).Last(func(m engine.Moment) bool { return serverOf(a, m.Text) == m.Node })
-	switch delay := callers.FirstDelay(a, a.Params.(Params).Retry, nil); {
+	switch delay := callers.LastDelay(a, a.Params.(Params).Retry, nil); {
 	case major.Event > moved.Event:
 		a.Conclude(engine.Good, "Compacted", "% merged a memtable and % into one SSTable", major.Node, say.Count(major.N, "SSTable", "SSTables"))
 		a.Explain("A major compaction also drops deleted data. Reads have fewer files to search.")

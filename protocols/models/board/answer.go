@@ -120,9 +120,13 @@ func allPosts(g *engine.Global) (all []Entry) {
 // leaves out any that an earlier fault had already blocked.
 func cutOffClient(a *engine.Answer, waiting, except engine.NodeID) (found *client) {
 	for id, c := range engine.Each[*client](a.Running) {
-		apart := cause.Apart(a.Past.Actions(), id, c.server())
-		blockedBefore := c.pending && engine.Duration(apart.At-lastPost(a, id).At) >= patience
-		if id != except && !a.Member(id).Paused && (found == nil || id == waiting) && apart.Happened() && !blockedBefore {
+		concerned := func(m engine.Moment) bool {
+			return cause.Concerns(m, id) || cause.Concerns(m, c.server()) || cause.Nodes(m) == nil
+		}
+		repair := a.Past.Actions().Last(func(m engine.Moment) bool { return cause.IsRepair(m) && concerned(m) })
+		fault := a.Past.Actions().From(repair).First(func(m engine.Moment) bool { return cause.IsFault(m) && concerned(m) })
+		blockedBefore := c.pending && cause.Between(lastPost(a, id), fault) >= patience
+		if id != except && !a.Member(id).Paused && (found == nil || id == waiting) && !cause.Reaches(&a.Snapshot, id, c.server()) && !blockedBefore {
 			found = c
 		}
 	}
@@ -143,7 +147,7 @@ func serverBehind(a *engine.Answer, posts []Entry) (engine.NodeID, []Entry) {
 			_, found := position(s.posts, x)
 			return found || slices.ContainsFunc(a.Running.InFlight(), func(m engine.Envelope) bool {
 				c, ok := m.Body.(Copy)
-				return ok && m.To == id && c.Entry.compare(&x) == 0 && !cause.Cut(a.Past.Actions(), m.From, id).Happened()
+				return ok && m.To == id && c.Entry.compare(&x) == 0 && cause.Arrives(&a.Snapshot, m)
 			})
 		})
 		if len(lacking) > 0 {

@@ -128,10 +128,10 @@ func obstacleOf(running []*process) string {
 	return ""
 }
 
-// cutOff returns one of several processes whose links to all the others are cut, or 0.
+// cutOff returns one of several processes that reaches none of the others, or 0.
 func cutOff(a *engine.Answer, running []*process) engine.NodeID {
 	for _, p := range running {
-		reaches := func(q *process) bool { return q != p && !cause.Cut(a.Past.Actions(), p.ID, q.ID).Happened() }
+		reaches := func(q *process) bool { return q != p && !cause.Severed(&a.Snapshot, p.ID, q.ID) }
 		if len(running) > 1 && !slices.ContainsFunc(running, reaches) {
 			return p.ID
 		}

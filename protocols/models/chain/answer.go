@@ -161,9 +161,7 @@ func explainRepair(s *storeanswer.Store, removed, relinked engine.Moment) {
 		s.Because(relinked, "", "% links to %, and sends it % from its Sent list", relinked.Node, relinked.Text, say.Count(relinked.N, "update", "updates"))
 	}
 	if earlier := s.Past.Remembered(removedTopic).Before(removed); len(earlier) > 0 {
-		s.Label = engine.Sprint("% servers removed", len(earlier)+len(failed))
-		last := earlier.Last(nil)
-		s.Because(last, "", "% fails a health check, so % removes it", engine.NodeID(last.N), last.Node)
+		s.Explain("The chain had already lost %.", say.Count(len(earlier), "server", "servers"))
 	}
 	if cause.Runs(&s.Snapshot, gone) {
 		s.Explain("% is running, but a removed server stays out of the chain.", gone)

@@ -75,7 +75,7 @@ func explainProgress(a *engine.Answer, master *replica) {
 	p, grants, elections := a.Params.(Params), a.Past.Remembered(memoGranted), a.Past.Remembered(memoElected)
 	fenced, granted := a.Past.Remembered(memoFenced).Last(nil), grants.Last(nil)
 	previous := grants.Before(granted).Last(func(m engine.Moment) bool { return lockIn(m) == lockIn(granted) })
-	delay := callers.FirstDelay(a, p.Work+p.Timeout, func(op engine.Op) bool {
+	delay := callers.LastDelay(a, p.Work+p.Timeout, func(op engine.Op) bool {
 		_, writes := op.In.(Write)
 		return writes && a.Past.Called(op.ID).Event > granted.Event
 	})

@@ -26,7 +26,7 @@ func answer(a *engine.Answer) {
 		m, exists := engine.Find[*machine](&a.Global, id)
 		if !exists || len(m.chunks) == 0 || storecard.Wiped(&a.Snapshot, id) {
 			failed, erased = append(failed, id), append(erased, id)
-		} else if _, how := cause.Absence(a.Past.Actions(), id); how != "" {
+		} else if cause.Absence(&a.Snapshot, id) != "" {
 			failed = append(failed, id)
 		}
 	}

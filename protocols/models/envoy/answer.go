@@ -44,7 +44,7 @@ func condition(s *engine.Snapshot, id engine.NodeID) (how string, since engine.M
 	case m.Paused:
 		return "is paused", cause.Outage(s.Past.Actions(), id)
 	case unreachable(s, id):
-		return "is unreachable", cause.Cut(s.Past.Actions(), engine.ID('p', 1), id)
+		return "is unreachable", cause.FellSilent(s.Past, engine.ID('p', 1), id, s.Past.Present())
 	case h.fails:
 		return "returns 5xx", serving.LastCall(s, id, serving.Of[Fail])
 	case h.slow > 1:
@@ -55,7 +55,7 @@ func condition(s *engine.Snapshot, id engine.NodeID) (how string, since engine.M
 
 // unreachable reports whether the network keeps a host from the proxies. A proxy's own isolation is no fault of the hosts.
 func unreachable(s *engine.Snapshot, id engine.NodeID) bool {
-	absent := func(id engine.NodeID) bool { return serving.Absence(s, id) != "" }
+	absent := func(id engine.NodeID) bool { return cause.Absence(s, id) != "" }
 	present := slices.DeleteFunc(slices.Clone(s.OfRole("proxy")), absent)
 	return absent(id) || serving.Barrier(s, present, []engine.NodeID{id}) != ""
 }

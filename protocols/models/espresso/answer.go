@@ -50,7 +50,7 @@ func takeCensus(a *engine.Answer) (c census) {
 			c.masters[i] = id
 			unrelayed := max(0, len(r.log)-r.committed)
 			c.unrelayed += unrelayed
-			if unrelayed > 0 && cause.Apart(a.Past.Actions(), id, theRelay()).Happened() {
+			if unrelayed > 0 && !cause.Reaches(&a.Snapshot, id, theRelay()) {
 				c.exposed += unrelayed
 				c.holders = append(c.holders, id)
 			}

@@ -98,7 +98,7 @@ func explainLog(a *engine.Answer, events []Event, lastSuccess engine.Moment) {
 	p := a.Params.(Params)
 	conflict, ignored := a.Past.Remembered(memoConflict).Last(nil), a.Past.Remembered(memoIgnored).Last(nil)
 	rebuilt := a.Past.Remembered(memoRebuilt).Last(func(m engine.Moment) bool { return cause.Runs(&a.Snapshot, m.Node) })
-	switch delay := callers.FirstDelay(a, p.Retry, nil); {
+	switch delay := callers.LastDelay(a, p.Retry, nil); {
 	case ignored.Event > max(conflict.Event, rebuilt.Event):
 		a.Conclude(engine.Good, "Deduplicated", "The store recognized the retry, and counted the operation once")
 		a.Because(appended(a, int(ignored.N)), "", "The store appends version %, but the client gets no acknowledgment in time", ignored.N)

@@ -60,7 +60,7 @@ func answer(a *engine.Answer) {
 	calledOff := calledOffOf(a)
 	lone, attack, retreat := len(alone), a.Past.Remembered(attackTopic).Last(nil), calledOff.Last(nil)
 	recent := retreat.Happened() && a.Since(retreat) < 4*a.Params.(Params).Dawn
-	failing := retreat.Event > attack.Event || recent && a.Impaired
+	failing := retreat.Event > attack.Event || recent && (a.Impaired || !a.Connected(engine.ID('n', 1), engine.ID('n', 2)))
 	a.Count("Joint attacks", "%", joint)
 	a.Count("Lone attacks", "%", lone).When(lone > 0, engine.Broken)
 	a.Count("Attacks called off", "%", len(calledOff)).When(failing, engine.Degraded)
@@ -140,7 +140,7 @@ func explainLoneAttack(a *engine.Answer, attack engine.Moment) {
 
 // explainRepair says that the generals attack together again, if they do after a repair.
 func explainRepair(a *engine.Answer, alone engine.Moments) {
-	repair := a.Past.Actions().From(alone[0]).First(engine.IsRepair)
+	repair := a.Past.Actions().From(alone[0]).First(cause.IsRepair)
 	joint := a.Past.Remembered(attackTopic).From(repair).From(engine.Moment{Event: alone.Last(nil).Event + 1}).First(nil)
 	if repair.Happened() && joint.Happened() {
 		a.Explain("They have attacked together since, but that can't undo a lone attack.")

@@ -2,7 +2,6 @@ package gfs
 
 import (
 	"cmp"
-	"slices"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
@@ -34,7 +33,7 @@ func answer(a *engine.Answer) {
 		a.Count("Under-replicated", "%", short).Noting("%", [...]string{"chunks", "chunk", "chunks"}[min(short, 2)]).When(short > 0, engine.Degraded)
 	}
 
-	cloned, delay := a.Past.Remembered(memoCloned), callers.FirstDelay(a, p.Timeout, nil)
+	cloned, delay := a.Past.Remembered(memoCloned), callers.LastDelay(a, p.Timeout, nil)
 	switch {
 	case len(a.Lost) > 0:
 		callers.ConcludeLostDisk(a, "master", "write", "Only the master's disk says which chunks make up the file.")
@@ -93,8 +92,7 @@ func answer(a *engine.Answer) {
 
 // withoutMaster reports whether the master is stopped, or cut off from every chunkserver.
 func withoutMaster(a *engine.Answer, master engine.NodeID) bool {
-	linked := func(id engine.NodeID) bool { return !cause.Cut(a.Past.Actions(), id, master).Happened() }
-	return !cause.Runs(&a.Snapshot, master) || !slices.ContainsFunc(a.OfRole("chunkserver"), linked)
+	return !cause.Runs(&a.Snapshot, master) || cause.CutOff(&a.Snapshot, master, a.OfRole("chunkserver"))
 }
 
 // blockingReplica returns a replica of the last chunk that an append's client has been unable to reach from the start, or 0.
@@ -104,8 +102,7 @@ func blockingReplica(a *engine.Answer, op engine.Op) engine.NodeID {
 	}
 	called := a.Past.Called(op.ID)
 	for _, id := range lastChunk(&a.Snapshot).has {
-		fault := cause.Apart(a.Past.Actions(), op.Client, id)
-		if fault.Node == id && fault.Event < called.Event {
+		if cause.Absence(&a.Snapshot, id) != "" && a.Past.Heard(op.Client, id, a.Past.Present()).Event < called.Event {
 			return id
 		}
 	}

@@ -135,7 +135,7 @@ func answer(a *engine.Answer) {
 // the links, which are also cut when the caller is isolated.
 func explainFaultyDependency(a *engine.Answer) {
 	for id, s := range engine.Each[*shard](&a.Global) {
-		how := serving.Absence(&a.Snapshot, id)
+		how := cause.Absence(&a.Snapshot, id)
 		if how == "" && s.fails > 0 {
 			how = engine.Sprint("fails % of its calls", s.fails.String())
 		}

@@ -1,19 +1,45 @@
 package kafka
 
 import (
+	"strconv"
+	"strings"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/callers"
 	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/serving"
 )
 
 // The topics that nodes remember.
 const (
-	leaderAppended  = "appended"  // the text is a record's value, and N its partition
+	recordQueued    = "queued"    // the text names a record, and N is its send's operation
+	leaderAppended  = "appended"  // the text names a record, and N is its partition
+	recordProcessed = "processed" // the text names a record
 	leaderElected   = "elected"   // the text names a partition, and N is its new leader's number, or 0
 	brokerFenced    = "fenced"    // N is the broker's number
-	recordProcessed = "processed" // the text is a record's value
+	brokerReleased  = "released"  // the same, for a controlled shutdown
 )
+
+// memoText names a record by its number as well as its value, since several sends can have the same value.
+func memoText(number int, value string) string { return strconv.Itoa(number) + " " + value }
+
+func remember(topic string, number int, value string, n int64, out *engine.Out) {
+	if out.Explains() {
+		out.Remember(topic, memoText(number, value), n)
+	}
+}
+
+// valueIn returns the value of the record that a remembered fact names.
+func valueIn(m engine.Moment) string {
+	_, value, _ := strings.Cut(m.Text, " ")
+	return value
+}
+
+// recordOf matches the remembered facts about the record of a send.
+func recordOf(a *engine.Answer, send engine.OpID) func(engine.Moment) bool {
+	return withText(a.Past.Remembered(recordQueued).From(a.Past.Called(send)).First(func(m engine.Moment) bool { return m.N == int64(send) }).Text)
+}
 
 const (
 	sendPatience = 2 * engine.Second // how long a send may wait before its partition counts as unavailable
@@ -84,7 +110,7 @@ func explainWait(a *engine.Answer, stuck engine.Op, open int) {
 	a.Conclude(engine.Degraded, "Writes waiting", "No acknowledged record is lost, but % waiting", say.Count(open, "write is", "writes are"))
 	n, _ := engine.Find[*producer](a.Running, stuck.Client)
 	p, called, value := a.Params.(Params), a.Past.Called(stuck.ID), stuck.In.(Send).Value
-	if held := a.Past.Remembered(leaderAppended).From(called).Last(withText(value)); held.Happened() && p.Acks == acksAll {
+	if held := a.Past.Remembered(leaderAppended).From(called).Last(recordOf(a, stuck.ID)); held.Happened() && p.Acks == acksAll {
 		a.Because(held, "", "% appends %, but may not acknowledge it until the in-sync replicas have it", held.Node, value)
 	} else {
 		a.Because(called, "", "% is given % to send, and gets no acknowledgment for it", stuck.Client, value)
@@ -169,6 +195,7 @@ func explainProgress(a *engine.Answer, sends *cause.Clients) {
 	before := elections.Before(elected).Last(withText(elected.Text))
 	fenced := a.Past.Remembered(brokerFenced).From(elected).First(nil)
 	written, processed := slowestRecord(a)
+	delay := callers.LastDelay(a, sendPatience, serving.Of[Send])
 	switch {
 	case before.Happened() && before.N == 0:
 		a.Conclude(engine.Good, "Back online", "% has a leader again after %, and "+safe, elected.Text, cause.Between(before, elected))
@@ -182,16 +209,23 @@ func explainProgress(a *engine.Answer, sends *cause.Clients) {
 				a.Conclude(engine.Good, "Recovered", "% took over after %, and "+safe, brokerOf(elected), cause.Between(silent, elected))
 			}
 		}
+		if released := a.Past.Remembered(brokerReleased).From(elected).First(nil); released.Event == elected.Event {
+			asked := a.Past.Handled(Shutdown{}).Before(released).Last(func(m engine.Moment) bool { return m.Node == brokerOf(released) })
+			a.Because(asked, "", "% begins a controlled shutdown, and asks % to move its partitions first", asked.Node, released.Node)
+			a.Explain("A controlled shutdown moves leadership at once, without waiting for a session to expire.")
+		}
 		becauseElected(a, elected)
-	case sends.Slowest >= sendPatience:
-		a.Conclude(engine.Good, "Caught up", "Writes waited for up to %, and "+safe, sends.Slowest)
+	case delay.Took > 0:
+		a.Conclude(engine.Good, "Caught up", "Writes waited for up to %, and "+safe, delay.Took)
+		delay.Because(a)
 	case cause.Between(written, processed) >= lagPatience:
 		a.Conclude(engine.Good, "Caught up", "The consumers have caught up, and "+safe)
-		a.Because(processed, "", "% processes %, which has waited for %", processed.Node, processed.Text, cause.Between(written, processed))
+		a.Because(written, "", "% appends %", written.Node, valueIn(written))
+		a.Because(processed, "", "% processes %, which has waited for %", processed.Node, valueIn(processed), cause.Between(written, processed))
 	default:
 		a.Conclude(engine.Good, "Healthy", "No acknowledged record was lost")
 		done := a.Past.Remembered(recordProcessed).Last(nil)
-		a.Because(done, "", "% processes %", done.Node, done.Text)
+		a.Because(done, "", "% processes %", done.Node, valueIn(done))
 	}
 	a.Because(sends.LastSuccess, "", "%'s writes succeed", sends.LastSuccess.Node)
 	if lost := controllerLoss(a); lost != "" {
@@ -217,17 +251,13 @@ func becauseFenced(a *engine.Answer, fenced engine.Moment) {
 	}
 }
 
-// silentSince returns the fault since which a fenced broker has been silent. A restart alone doesn't end the silence,
-// because a broker can't register while its old session lasts.
+// silentSince returns the action since which the controller has had no heartbeat from a fenced broker. Other messages don't count: a
+// restarted broker can't register while its old session lasts.
 func silentSince(a *engine.Answer, fenced engine.Moment) engine.Moment {
-	id, actions := brokerOf(fenced), a.Past.Actions().Before(fenced)
-	heard := a.Past.Sent(BrokerHeartbeat{}).Before(fenced).Last(func(m engine.Moment) bool { return m.Node == id })
-	silent := cause.Apart(actions, fenced.Node, id)
-	crash := actions.From(heard).First(func(m engine.Moment) bool { return m.Node == id && engine.Is("crash", "lose")(m) })
-	if crash.Happened() && crash.Event < silent.Event {
-		return crash
-	}
-	return silent
+	id := brokerOf(fenced)
+	last := a.Past.Handled(BrokerHeartbeat{}).Before(fenced).Last(func(m engine.Moment) bool { return m.Peer == id })
+	last.Event++
+	return cause.FirstUnheard(a.Past.Actions().Before(fenced), a.Past.Heard(fenced.Node, id, last).N, fenced.Node, id)
 }
 
 // slowestRecord returns when the record that waited longest for the group was appended, and when it was processed.

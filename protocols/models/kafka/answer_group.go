@@ -3,7 +3,7 @@ package kafka
 import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
-	"quorumlab/protocols/internal/serving"
+	"quorumlab/protocols/internal/cause"
 )
 
 // explainCoordinator reports whether __consumer_offsets is unavailable to the group, and if so adds the reason to the answer.
@@ -39,7 +39,7 @@ func ownerOf(a *engine.Answer, partition int) (owner *consumer) {
 		if n.claim(partition) == nil {
 			continue
 		}
-		if serving.Absence(&a.Snapshot, id) == "" {
+		if cause.Absence(&a.Snapshot, id) == "" {
 			return n
 		}
 		owner = n
@@ -49,7 +49,7 @@ func ownerOf(a *engine.Answer, partition int) (owner *consumer) {
 
 // explainOwner reports whether a partition's owner has stopped or is isolated, and if so sets the label and adds the reason.
 func explainOwner(a *engine.Answer, partition int, owner *consumer) bool {
-	if owner == nil || serving.Absence(&a.Snapshot, owner.ID) == "" && owner.stalls == 0 {
+	if owner == nil || cause.Absence(&a.Snapshot, owner.ID) == "" && owner.stalls == 0 {
 		return false
 	}
 	name := stripName(partition)

@@ -26,7 +26,8 @@ func explainLoss(a *engine.Answer) {
 func explainSkip(a *engine.Answer) {
 	op := a.History.Op(a.Lost[0].Op)
 	value, called := op.In.(Send).Value, a.Past.Called(op.ID)
-	stored, done := a.Past.Remembered(leaderAppended).From(called).First(withText(value)), a.Past.Remembered(recordProcessed).From(called).Last(withText(value))
+	own := recordOf(a, op.ID)
+	stored, done := a.Past.Remembered(leaderAppended).From(called).First(own), a.Past.Remembered(recordProcessed).From(called).Last(own)
 	a.Explain("% is still in the log, but the group has committed an offset past it.", value)
 	if done.Happened() {
 		a.Conclude(engine.Broken, "Results lost", "The consumers have lost the results of %", say.Count(len(a.Lost), "record", "records"))
@@ -45,9 +46,9 @@ func explainGone(a *engine.Answer, gone []engine.Harm) {
 	op := a.History.Op(gone[0].Op)
 	value, at, acks := op.In.(Send).Value, op.Out.(Sent), a.Params.(Params).Acks
 	returned, appends := a.Past.Returned(op.ID), a.Past.Remembered(leaderAppended).From(a.Past.Called(op.ID))
-	stored := appends.Before(returned).Last(withText(value))
+	stored := appends.Before(returned).Last(recordOf(a, op.ID))
 	if at.Offset < 0 {
-		stored = appends.First(withText(value))
+		stored = appends.First(recordOf(a, op.ID))
 	}
 	name, now := stripName(at.Partition), a.Past.Present()
 	a.Conclude(engine.Broken, "Data lost", "% lost", say.Count(len(gone), "acknowledged record was", "acknowledged records were"))
@@ -56,11 +57,7 @@ func explainGone(a *engine.Answer, gone []engine.Harm) {
 	}
 	switch {
 	case !stored.Happened():
-		appended := map[string]bool{}
-		for _, m := range appends {
-			appended[m.Text] = true
-		}
-		if !slices.ContainsFunc(gone, func(h engine.Harm) bool { return appended[a.History.Op(h.Op).In.(Send).Value] }) {
+		if !slices.ContainsFunc(gone, func(h engine.Harm) bool { return appends.First(recordOf(a, h.Op)).Happened() }) {
 			a.Conclude(engine.Broken, "Never stored", "% sent, but never stored", say.Count(len(gone), "record was", "records were"))
 		}
 		a.Explain("% waits for no acknowledgment, so it can't tell that % did not arrive.", op.Client, value)
@@ -86,7 +83,7 @@ func explainGone(a *engine.Answer, gone []engine.Harm) {
 	wipe, elected := wipeOf(stored.Node), a.Past.Remembered(leaderElected).Last(func(m engine.Moment) bool { return m.Text == name && m.N > 0 })
 	old, _ := engine.Find[*broker](&a.Global, stored.Node)
 	kept := old != nil && wipe.Name != "lose" && at.Partition < len(old.replicas) &&
-		slices.ContainsFunc(old.replicas[at.Partition].log, func(r Record) bool { return r.Value == value })
+		slices.ContainsFunc(old.replicas[at.Partition].log, func(r Record) bool { return memoText(r.Number, r.Value) == stored.Text })
 	switch leader := brokerOf(elected); {
 	case wipe.Name == "lose":
 		a.Label = "Lost with a disk"
@@ -123,7 +120,7 @@ func explainDuplicate(a *engine.Answer) {
 	records := say.Count(len(a.Duplicated), "record was", "records were")
 	twice := func(topic string) (first, last engine.Moment, ok bool) {
 		all := a.Past.Remembered(topic).From(a.Past.Called(op.ID))
-		first, last = all.First(withText(send.Value)), all.Last(withText(send.Value))
+		first, last = all.First(recordOf(a, op.ID)), all.Last(recordOf(a, op.ID))
 		return first, last, first.Event != last.Event
 	}
 	if first, last, ok := twice(leaderAppended); ok {

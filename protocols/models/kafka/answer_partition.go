@@ -56,7 +56,7 @@ func becauseElected(a *engine.Answer, m engine.Moment) {
 // needsISR says that the client waits until the in-sync replicas have a record.
 func explainPartition(a *engine.Answer, i int, client engine.NodeID, needsISR bool) bool {
 	s, p, state, name := &a.Snapshot, a.Params.(Params), stateOf(a, i), stripName(i)
-	leader, absent := state.Leader.ID, serving.Absence(s, state.Leader.ID)
+	leader, absent := state.Leader.ID, cause.Absence(s, state.Leader.ID)
 	var follower engine.NodeID // one in the ISR that can't fetch
 	for _, id := range state.ISR {
 		if id != leader && serving.Obstacle(s, leader, id) != "" {

@@ -76,10 +76,10 @@ func TestRandomIncidents(t *testing.T) {
 		r.Expect("Waiting", stagetest.Count(sends, func(op sim.Op) bool { return op.Open() }))
 		waits := map[string]bool{} // in a log, and neither processed nor lost
 		for _, m := range r.Past.Remembered(leaderAppended) {
-			waits[m.Text] = true
+			waits[valueIn(m)] = true
 		}
 		for _, m := range r.Past.Remembered(recordProcessed) {
-			waits[m.Text] = false
+			waits[valueIn(m)] = false
 		}
 		for _, h := range r.Lost {
 			waits[r.History.Op(h.Op).In.(Send).Value] = false

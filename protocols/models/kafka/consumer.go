@@ -190,7 +190,7 @@ func (n *consumer) worked(now engine.Time, out *engine.Out) {
 	d := deed{x.Record.Key, x.Record.Value, x.Record.Number, now}
 	n.done = append(n.done, d)
 	out.Append(diskDone, &d)
-	out.Remember(recordProcessed, d.Value, 0)
+	remember(recordProcessed, x.Record.Number, d.Value, 0, out)
 	out.Observe(Worked{x.Partition, x.Offset})
 	if n.batch = n.batch[1:]; len(n.batch) > 0 {
 		n.work(out)

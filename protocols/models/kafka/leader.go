@@ -107,7 +107,7 @@ func (n *broker) produce(from engine.NodeID, e Produce, out *engine.Out) {
 				x.Sequence = e.Sequence + k
 			}
 			records[k] = x
-			out.Remember(leaderAppended, x.Value, int64(e.Partition))
+			remember(leaderAppended, x.Number, x.Value, int64(e.Partition), out)
 		}
 		n.append(e.Partition, records, out)
 		out.NoteOne(response.Offset < narrationLimit, "% appends % to partition % at offset %.", n.ID, e.Label(), e.Partition, response.Offset)

@@ -58,6 +58,7 @@ func (n *producer) Step(in engine.Input, out *engine.Out) {
 		}
 	case Send:
 		n.sent++
+		remember(recordQueued, n.sent, e.Value, int64(in.Op), out)
 		n.enqueue(item{in.Op, e.Key, e.Value, n.sent, in.Now}, out)
 	case linger:
 		n.batch(e.Partition, in.Now, out)

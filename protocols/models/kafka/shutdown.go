@@ -45,6 +45,7 @@ func (n *broker) exit(out *engine.Out) {
 // release fences a broker at its own request. Its session ends too, so it can register again as soon as it restarts.
 func (n *controller) release(b engine.NodeID, out *engine.Out) {
 	out.Note("% fences %, which is shutting down.", n.ID, b)
+	out.Remember(brokerReleased, "", int64(b.Index()))
 	out.CancelTimer(session{b})
 	n.sessions, n.stopped = without(n.sessions, b), with(n.stopped, b)
 	n.metadata.Live = without(n.metadata.Live, b)

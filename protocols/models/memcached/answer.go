@@ -120,10 +120,7 @@ func explainOutage(a *engine.Answer, outages []outage) {
 		reads += " by " + o.client.String()
 	}
 	a.Conclude(engine.Degraded, label, "% now has to go to the database", reads+keys)
-	since := cause.Outage(a.Past.Actions(), o.server)
-	if cut := cause.Cut(a.Past.Actions(), o.client, o.server); cut.Happened() && (!since.Happened() || cut.Event < since.Event) {
-		since = cut
-	}
+	since := cause.FellSilent(a.Past, o.client, o.server, a.Past.Present())
 	bypasses := bypassesOf(a.Past.Remembered(bypassed), o.server).From(since)
 	a.Explain("Clients don't move keys to another server.")
 	if len(bypasses) > 0 {

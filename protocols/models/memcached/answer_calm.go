@@ -69,7 +69,7 @@ func hottest(requests engine.Moments) (key string) {
 // explainRecovery covers a server that responds again. last is the last read that bypassed it.
 func explainRecovery(a *engine.Answer, last engine.Moment) {
 	server := serverOf(last)
-	stopped := a.Past.Actions().Before(last).Last(func(m engine.Moment) bool { return m.Node == server && engine.Is("crash", "lose", "pause")(m) })
+	stopped := cause.FellSilent(a.Past, last.Node, server, last)
 	bypasses := bypassesOf(a.Past.Remembered(bypassed), server).From(stopped) // those of earlier outages are another story
 	a.Conclude(engine.Good, "Recovered", "% got no response from %, and went to the database", say.Count(len(bypasses), "read", "reads"), server)
 	becauseBypassed(a, bypasses, stopped)

@@ -120,13 +120,13 @@ func answer(a *engine.Answer) {
 
 // isBlocked reports whether a leader can't replicate one of its pending keys.
 func isBlocked(a *engine.Answer, id engine.NodeID, n *leader) bool {
-	actions := a.Past.Actions()
+	backlog := backlogStart(a, a.Past.Remembered(backlogTopic).Last(func(m engine.Moment) bool { return m.Node == id }))
+	overdue := backlog.N > 0 && a.Since(oldestUnreplicated(a, backlog)) > 2*a.Params.(Params).Merge+patience
 	return slices.ContainsFunc(a.OfRole("leader"), func(peer engine.NodeID) bool {
 		if !slices.ContainsFunc(n.pending, func(key string) bool { return n.object(key).Unacked&bit(peer) > 0 }) {
 			return false
 		}
-		lossy := cause.Standing(actions).Last(func(m engine.Moment) bool { return engine.Is("link", "hold")(m) || cause.Nodes(m) == nil })
-		return cmp.Or(cause.Apart(actions, id, peer), lossy).Happened()
+		return !cause.Reaches(&a.Snapshot, id, peer) || overdue
 	})
 }
 
@@ -137,7 +137,7 @@ func explainCatchUp(s *storeanswer.Store) bool {
 		to := backlogs[i]
 		from := backlogStart(s.Answer, backlogs[:i].Last(func(m engine.Moment) bool { return m.Node == to.Node }))
 		repaired := s.Past.Actions().From(from).Before(to).First(func(m engine.Moment) bool {
-			return engine.IsRepair(m) && !s.Member(m.Node).Outside
+			return cause.IsRepair(m) && !s.Member(m.Node).Outside
 		})
 		delayed := from.N > 0 && cause.Between(from, to) > 2*s.Params.(Params).Merge
 		if to.N > 0 || !delayed || !repaired.Happened() {

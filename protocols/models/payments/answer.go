@@ -21,7 +21,10 @@ func answer(a *engine.Answer) {
 	retries, replays := a.Past.Remembered(retried), a.Past.Remembered(replayed)
 	clients, lastRetry := a.OfRole("client"), retries.Last(nil)
 	barrier := serving.Barrier(s, clients, []engine.NodeID{provider})
-	poor := cause.Standing(a.Past.Actions(), provider).First(engine.Is("slow", "link")) // while it lasts, a success is only luck
+	var poor engine.Moment // the start of a slowdown or of a faulty link: while it lasts, a success is only luck
+	if a.Member(provider).Slow || a.Impaired && barrier == "" {
+		poor = a.Past.Actions().Last(func(m engine.Moment) bool { return cause.IsFault(m) && cause.Concerns(m, provider) })
+	}
 	current := func(m engine.Moment) bool {
 		return m.Happened() && (a.Since(m) < serving.Window || poor.Happened() && m.Event > poor.Event)
 	}
@@ -87,8 +90,8 @@ func answer(a *engine.Answer) {
 		if orders.Failed > 0 {
 			a.Label = "Orders abandoned"
 		}
-		becauseRetried(a, retries.First(nil))
-		a.Because(orders.FirstFailure, "", "% gives up on an order at %", orders.FirstFailure.Node, orders.FirstFailure.At)
+		becauseRetried(a, lastRetry)
+		a.Because(orders.LastFailure, "", "% gives up on an order at %", orders.LastFailure.Node, orders.LastFailure.At)
 		a.Because(orders.LastSuccess, "", "% gets a confirmation", orders.LastSuccess.Node)
 	default:
 		a.Conclude(engine.Good, "Charged once", "No order was charged twice")

@@ -93,8 +93,8 @@ func gapIn(a *engine.Answer) string {
 		return prose.NodesThat(stopped, "is", "are") + " not running"
 	}
 	for id, n := range engine.Each[*node](a.Running) {
-		if cause.Cut(a.Past.Actions(), id, n.next).Happened() {
-			return engine.Sprint("the link between % and % is cut", id, n.next)
+		if !a.Links.Passes(id, n.next) {
+			return engine.Sprint("% can't reach %", id, n.next)
 		}
 	}
 	return ""

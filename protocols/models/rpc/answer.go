@@ -28,7 +28,7 @@ type condition struct {
 
 func conditionOf(a *engine.Answer) (c condition) {
 	s, p, callers := &a.Snapshot, a.Params.(Params), a.OfRole("visitors")
-	c.faulty = a.Impaired && cause.Standing(a.Past.Actions()).First(engine.Is("link", "hold")).Happened()
+	c.faulty = a.Impaired
 	for id, n := range engine.Each[*service](&a.Global) {
 		m, own := a.Member(id), []engine.NodeID{id}
 		if c.obstacle == "" {
@@ -99,7 +99,7 @@ func explainService(a *engine.Answer, t *serving.Traffic, c *condition, recent i
 	case c.obstacle != "":
 		a.Conclude(engine.Degraded, c.blocked.String()+" unavailable", "%, so calls can't get through", c.obstacle)
 		for id := range engine.Each[*service](&a.Global) {
-			if how := serving.Absence(&a.Snapshot, id); how != "" && id != c.blocked {
+			if how := cause.Absence(&a.Snapshot, id); how != "" && id != c.blocked {
 				a.Explain("In addition, % %.", id, how)
 			}
 		}

@@ -56,7 +56,10 @@ func answer(a *engine.Answer) {
 		a.Because(now, epidemic, "Every site that would spread it is paused")
 	case infective > 0:
 		a.Conclude(engine.Degraded, "Spreading", "The rumor is still spreading, and has reached % of % sites", reached, sites)
-		explainUnreachable(a, missed, a.Past.Actions(), "Can't spread", "can't")
+		origin := infections.First(nil).Node
+		explainUnreachable(a, missed, "Can't spread", "can't", func(id engine.NodeID) bool {
+			return cause.Absence(&a.Snapshot, id) != "" || cause.Severed(&a.Snapshot, origin, id)
+		})
 		explainHalfway(a, infections)
 		a.Because(now, epidemic, "% still spreading it", say.Count(infective, "site is", "sites are"))
 	default:
@@ -82,11 +85,11 @@ func explainHalfway(a *engine.Answer, infections engine.Moments) {
 	}
 }
 
-// explainUnreachable sets a label if most of the missed sites are out of the rumor's reach after some actions, and says how many.
-func explainUnreachable(a *engine.Answer, missed []engine.NodeID, actions engine.Moments, label, verb string) {
+// explainUnreachable sets a label if most of the missed sites are out of the rumor's reach, and says how many.
+func explainUnreachable(a *engine.Answer, missed []engine.NodeID, label, verb string, isAway func(engine.NodeID) bool) {
 	origin, unreachable := a.Past.Remembered(memoInfected).First(nil).Node, 0
 	for _, id := range missed {
-		if cause.Outage(actions, id).Happened() || cause.Cut(actions, origin, id).Happened() {
+		if isAway(id) {
 			unreachable++
 		}
 	}
@@ -114,7 +117,9 @@ func concludeDiedOut(a *engine.Answer, missed []engine.NodeID, infections engine
 	}
 	crash := actions.From(last).Last(stopsSpreader)
 	if !crash.Happened() {
-		explainUnreachable(a, missed, actions.Before(last), "Sites unreachable", "couldn't")
+		explainUnreachable(a, missed, "Sites unreachable", "couldn't", func(id engine.NodeID) bool {
+			return cause.Outage(actions.Before(last), id).Happened() || cause.Cut(actions.Before(last), infections.First(nil).Node, id).Happened()
+		})
 	}
 	a.Explain("No site knows which others it has missed, so real systems also run anti-entropy.")
 	why := "has contacted sites that already knew it"

@@ -148,7 +148,7 @@ func explainNoWitness(s *storeanswer.Store, o object) bool {
 		s.Conclude(engine.Degraded, "No witness", "Reads stay consistent without the witness, but nothing can be written")
 		s.Explain("The witness %. A read can bypass the cache, but a PUT has to notify the witness.", how)
 		s.Cost()
-		bypass := s.Past.Remembered(bypassTopic).From(cause.Silence(s.Past.Actions(), id)).First(nil)
+		bypass := s.Past.Remembered(bypassTopic).Last(nil)
 		s.Because(bypass, "", "% can't validate its cache, so it reads the index instead", bypass.Node)
 		becauseServed(s, o)
 		return true

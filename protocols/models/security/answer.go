@@ -108,8 +108,8 @@ func obstacleOf(a *engine.Answer) engine.NodeID {
 	var obstacle engine.NodeID
 	var earliest engine.Moment
 	for _, id := range needed {
-		fault := cause.Apart(a.Past.Actions(), network, id)
-		if fault.Happened() && (obstacle == 0 || fault.Event < earliest.Event) {
+		fault := cause.FellSilent(a.Past, network, id, a.Past.Present())
+		if unreachable(id) && (obstacle == 0 || fault.Event < earliest.Event) {
 			obstacle, earliest = id, fault
 		}
 	}
@@ -123,7 +123,7 @@ func explainSafety(a *engine.Answer, lastSuccess engine.Moment) {
 	stop, denial := stops.From(attack).First(nil), stops.From(compile).First(nil)
 	token, payment := a.Past.Remembered(tokenCaptured).Last(nil), a.Past.Remembered(paymentMade).Last(nil)
 	attacker, _ := engine.Find[*network](a.Running, engine.ID('x', 1))
-	switch delay := callers.FirstDelay(a, a.Params.(Params).Retry, nil); {
+	switch delay := callers.LastDelay(a, a.Params.(Params).Retry, nil); {
 	case attack.Event > max(leak.Event, compile.Event) && stop.Happened():
 		a.Conclude(engine.Good, "Attack stopped", "The % request moves no money", attack.Text)
 		a.Explain("% stops it: %.", stop.Node, stop.Text)

@@ -53,15 +53,12 @@ func censusOf(a *engine.Answer) census {
 
 // isUnavailable reports whether a shard is stopped, or cut off from all nodes that route requests. Their own isolation doesn't count.
 func isUnavailable(a *engine.Answer, id engine.NodeID) bool {
-	role, actions := "router", a.Past.Actions()
+	role := "router"
 	if a.Params.(Params).Via == viaClient {
 		role = "client"
 	}
-	absence, _ := cause.Absence(actions, id)
-	return !cause.Runs(&a.Snapshot, id) || a.Impaired && !slices.ContainsFunc(a.OfRole(role), func(from engine.NodeID) bool {
-		cut := cause.Cut(actions, from, id)
-		return !cut.Happened() || cut.Name == "isolate" && cut.Node == from && !absence.Happened()
-	})
+	routers := slices.DeleteFunc(a.OfRole(role), func(from engine.NodeID) bool { return cause.Absence(&a.Snapshot, from) != "" })
+	return cause.Absence(&a.Snapshot, id) != "" || cause.CutOff(&a.Snapshot, id, routers)
 }
 
 // answer says how many keys the last resharding moved, how even the load is, and which keys are unavailable.
@@ -83,7 +80,7 @@ func answer(a *engine.Answer) {
 	now := a.Past.Present()
 	migrating := started.Happened() && !a.Past.Remembered(memoPublished).From(started).First(nil).Happened()
 	hot, multiKey := hotKeyOf(a)
-	switch delay := callers.FirstDelay(a, a.Params.(Params).Retry, nil); {
+	switch delay := callers.LastDelay(a, a.Params.(Params).Retry, nil); {
 	case len(a.Lost) > 0:
 		callers.ConcludeLostDisk(a, "shard", "write", "Sharding splits the data, but does not replicate it.")
 	case len(a.Stale)+len(a.Violations) > 0:

@@ -138,7 +138,7 @@ func obstacle(a *engine.Answer) string {
 	}
 	for _, from := range a.Members {
 		for _, to := range a.Members {
-			if cause.Cut(a.Past.Actions(), from.ID, to.ID).Happened() {
+			if cause.Severed(&a.Snapshot, from.ID, to.ID) {
 				return from.ID.String() + " is cut off from " + to.ID.String()
 			}
 		}

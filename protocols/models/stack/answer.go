@@ -63,8 +63,7 @@ func missingTier(a *engine.Answer) string {
 			continue
 		}
 		reached = slices.DeleteFunc(machines, func(to engine.NodeID) bool {
-			linked := func(from engine.NodeID) bool { return !cause.Cut(a.Past.Actions(), from, to).Happened() }
-			return !cause.Runs(&a.Snapshot, to) || !slices.ContainsFunc(reached, linked)
+			return !cause.Runs(&a.Snapshot, to) || cause.CutOff(&a.Snapshot, to, reached)
 		})
 		if len(reached) == 0 {
 			return tier[1]
@@ -115,10 +114,10 @@ func withoutDatabase(a *engine.Answer) bool {
 func explainServing(a *engine.Answer, t *serving.Traffic) {
 	takeover := lastTakeover(a)
 	skip := a.Past.Remembered(skipped).First(func(m engine.Moment) bool {
-		apart := cause.Apart(a.Past.Actions(), m.Node, cause.Subject(m))
-		return apart.Happened() && apart.Event < m.Event && cause.Runs(&a.Snapshot, m.Node)
+		unheard := a.Past.Heard(m.Node, cause.Subject(m), a.Past.Present()).Event < m.Event
+		return unheard && !cause.Reaches(&a.Snapshot, m.Node, cause.Subject(m)) && cause.Runs(&a.Snapshot, m.Node)
 	})
-	switch delay := callers.FirstDelay(a, a.Params.(Params).Timeout, nil); {
+	switch delay := callers.LastDelay(a, a.Params.(Params).Timeout, nil); {
 	case takeover.Happened():
 		a.Conclude(engine.Good, "Failed over", "% took over as the primary, and no confirmed order is lost", takeover.Node)
 		becauseTookOver(a, takeover)
@@ -130,7 +129,7 @@ func explainServing(a *engine.Answer, t *serving.Traffic) {
 		a.Because(skip, "", "A request to % times out, so % skips it and tries elsewhere", skip.Text, skip.Node)
 	case t.Failed > 0:
 		a.Conclude(engine.Good, "Responding again", "The shop is serving again, and has every confirmed order")
-		a.Because(t.FirstFailure, "", "The first request fails")
+		a.Because(t.Latest.First, "", "A request fails")
 	case delay.Took > 0:
 		a.Conclude(engine.Good, "Delayed", "A request took %, but the shop has every confirmed order", delay.Took)
 		delay.Because(a)

@@ -82,7 +82,7 @@ func answer(a *engine.Answer) {
 	case unlisted.wrong > 0 && d.alive && !d.restart(a).Happened():
 		a.Conclude(engine.Degraded, "False positive", "% is alive, but dead to %", d.member, unlisted.among(a))
 		a.Explain("A member that doesn't respond in time looks the same as one that has crashed.")
-		if !a.Impaired && cause.Runs(&a.Snapshot, d.member) {
+		if !a.Impaired && cause.Absence(&a.Snapshot, d.member) == "" {
 			a.Explain("% can be reached now, but no member probes one that it considers dead.", d.member)
 		}
 		explainOthers(a, d.member, all)
@@ -98,7 +98,7 @@ func answer(a *engine.Answer) {
 	case undetected.wrong > 0:
 		id := undetected.member
 		a.Conclude(engine.Degraded, "Undetected", "% has crashed, but is still listed by %", id, undetected.among(a))
-		crash, _ := cause.Absence(actions, id)
+		crash := crashOf(actions, id)
 		explainSuspicion(a, a.Past.Remembered(memoSuspected).From(crash).First(cause.About(id)))
 		a.Because(now, engine.At(id), "A member lists % until its suspicion times out, or until it hears of the death", id)
 	case suspected.wrong > 0:
@@ -122,7 +122,7 @@ func count(a *engine.Answer, all []death, d death, undetected engine.NodeID) {
 	a.Count("False positives", "%", falsePositives).Noting("declared dead while alive").When(falsePositives > 0, engine.Degraded)
 	a.Count("Suspicions", "%", len(a.Past.Remembered(memoSuspected))).Noting("from failed probes")
 	if d.member == 0 && undetected != 0 {
-		d.silent, _ = cause.Absence(a.Past.Actions(), undetected)
+		d.silent = crashOf(a.Past.Actions(), undetected)
 	}
 	cause.Count(a, "Time to declare dead", d.silent, d.declared)
 	cause.Count(a, "Time to spread", d.declared, d.lastLearned(a))

@@ -27,7 +27,7 @@ func deaths(past engine.Past) (all []death) {
 		outage := cause.Outage(past.Actions().Before(m), id)
 		d := death{member: id, declared: m, alive: !engine.Is("crash", "lose", "remove")(outage)}
 		if !d.alive {
-			d.silent, _ = cause.Absence(past.Actions().Before(m), id)
+			d.silent = crashOf(past.Actions().Before(m), id)
 		}
 		if earlier.Event > d.silent.Event { // otherwise it has crashed since, and a restart can reuse an incarnation number
 			continue
@@ -36,7 +36,7 @@ func deaths(past engine.Past) (all []death) {
 			return sameIncarnation(m)(s) && !cause.Cut(past.Actions().Before(s), s.Node, m.Node).Happened()
 		})
 		if accusal := cmp.Or(d.suspected, m); d.alive {
-			d.silent = cause.Apart(past.Actions().Before(accusal), accusal.Node, id)
+			d.silent = cause.FellSilent(past, accusal.Node, id, accusal)
 		}
 		firsts, all = append(firsts, m), append(all, d)
 	}
@@ -109,4 +109,12 @@ func (d *death) conclude(a *engine.Answer) {
 	} else {
 		a.Because(a.Past.Present(), engine.At(d.member), "% has joined again", d.member)
 	}
+}
+
+// crashOf returns the action since which a member has been down, after some actions.
+func crashOf(actions engine.Moments, id engine.NodeID) (first engine.Moment) {
+	for m := cause.Outage(actions, id); m.Happened() && m.Name != "pause"; m = cause.Outage(actions.Before(m), id) {
+		first = m
+	}
+	return first
 }

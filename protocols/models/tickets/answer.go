@@ -80,14 +80,14 @@ func resold(a *engine.Answer) (n int) {
 	return n
 }
 
-// unservedClient returns the running client whose request is overdue, or else one whose link to the office is cut, or else nil.
+// unservedClient returns the running client whose request is overdue, or else one that can't reach the office, or else nil.
 func unservedClient(a *engine.Answer, service *cause.Clients) (found *client) {
 	for id, c := range engine.Each[*client](a.Running) {
 		switch {
 		case a.Member(id).Paused:
 		case service.Failing && id == service.Stuck.Client:
 			return c
-		case (found == nil || found.op == 0) && cause.Cut(a.Past.Actions(), id, c.office()).Happened():
+		case (found == nil || found.op == 0) && cause.Severed(&a.Snapshot, id, c.office()):
 			found = c
 		}
 	}

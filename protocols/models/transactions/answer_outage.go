@@ -1,8 +1,6 @@
 package transactions
 
 import (
-	"slices"
-
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/cause"
@@ -30,12 +28,8 @@ func explainLoss(a *engine.Answer) {
 
 // explainOutage reports whether a running session cannot get its statements done, or locks are stuck, and if so says why.
 func explainOutage(a *engine.Answer, s *server, blocked []engine.NodeID) bool {
-	isCut := func(m engine.Member) bool {
-		return m.Outside && cause.Cut(a.Past.Actions(), m.ID, databaseID).Happened()
-	}
-	stranded := a.Select(func(m engine.Member) bool { return isCut(m) && cause.Runs(&a.Snapshot, m.ID) })
+	stranded := a.Select(func(m engine.Member) bool { return m.Outside && cause.Severed(&a.Snapshot, m.ID, databaseID) })
 	holders := a.Select(func(m engine.Member) bool { return m.Outside && (m.Down || m.Paused) && s.txnOf(m.ID) != nil })
-	linked := slices.ContainsFunc(a.Members, func(m engine.Member) bool { return m.Outside && !isCut(m) })
 	waiter, inDoubt := s.behindPrepared(blocked)
 	clients := cause.Service(&a.Snapshot, engine.Second, func(op engine.Op) bool { return !op.Refused() })
 	switch {
@@ -45,8 +39,8 @@ func explainOutage(a *engine.Answer, s *server, blocked []engine.NodeID) bool {
 		a.Conclude(engine.Degraded, "Paused", "The server is paused, so no statement can run")
 		a.Explain("It keeps its rows, its connections and any locks.")
 		becauseUnserved(a, "There is no replica to take over")
-	case !linked && len(a.Members) > 1:
-		a.Conclude(engine.Degraded, "Unreachable", "The server is isolated, so no statement can reach it")
+	case cause.Absence(&a.Snapshot, databaseID) != "":
+		a.Conclude(engine.Degraded, "Unreachable", "The server %, so no statement can reach it", cause.Absence(&a.Snapshot, databaseID))
 		a.Explain("Its committed rows are safe. Any open transaction keeps its locks until the server gives up on its session.")
 		becauseUnserved(a, "There is no replica to take over")
 	case inDoubt != nil:

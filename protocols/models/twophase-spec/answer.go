@@ -86,7 +86,7 @@ func (r *report) absence(id engine.NodeID) string {
 		return "is down"
 	case m.Paused:
 		return "is paused"
-	case cause.Cut(r.Past.Actions(), r.id, id).Happened():
+	case cause.Severed(&r.Snapshot, r.id, id):
 		return "is cut off from the TM"
 	}
 	return ""

@@ -161,7 +161,7 @@ func explainFailing(a *engine.Answer, failing []*lane, healthy *lane, all *servi
 	}
 	for _, l := range failing[:min(2, len(failing))] {
 		failure := l.Latest.First
-		if l.dead != "" && failure.Event < cause.Apart(a.Past.Actions(), engine.ID('n', 1), l.Origin).Event { // the spell began with another fault
+		if l.dead != "" && failure.Event < cause.FellSilent(a.Past, engine.ID('n', 1), l.Origin, a.Past.Present()).Event { // the spell began with another fault
 			failure = l.Latest.Last
 		}
 		if l.RecentFailed > l.Overdue && l.cutOff == "" {
@@ -207,23 +207,19 @@ func becauseFailed(a *engine.Answer, l *lane, failure engine.Moment) {
 	}
 }
 
-// explainRecovery says what the worst spell of failures was like, and which routes have had any.
+// explainRecovery says what the last spell of failures was like, and which routes have had any.
 func explainRecovery(a *engine.Answer, lanes []*lane, all *serving.Traffic) {
 	a.Title = engine.Sprint("Every route works again, after %", all.Trouble())
 	a.Why = nil
-	worst, hit := lanes[0], 0
+	last := lanes[0]
 	for _, l := range lanes {
 		if l.Failed > 0 {
 			a.Explain("% had % in the whole run.", l.Path, say.Count(l.Failed, "failure", "failures"))
 		}
-		hit += min(1, l.Spells)
-		if l.Worst.Count > worst.Worst.Count {
-			worst = l
+		if l.LastSpell.Last.Event > last.LastSpell.Last.Event {
+			last = l
 		}
 	}
-	if hit > 1 && all.Spells == 1 { // each route may have had a fault of its own
-		a.Label = engine.Sprint("% routes recovered", hit)
-	}
-	becauseFailed(a, worst, worst.Worst.First)
+	becauseFailed(a, last, last.LastSpell.First)
 	all.BecauseRecovered(a)
 }

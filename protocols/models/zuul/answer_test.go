@@ -30,7 +30,7 @@ func TestCardsAfterSeveralFaults(t *testing.T) {
 		{Incidents: "Kill /pictures + Hang /checkout", Verdict: engine.Degraded,
 			Says: "100% of /pictures requests fail", Blames: "crash o2"},
 		{Settings: "connect-timeout=500ms", Incidents: "Kill /pictures + Hang /checkout + restart o2", Verdict: engine.Good,
-			Says: "Every route works again", Blames: "crash o2"},
+			Says: "Every route works again"},
 	})
 }
 

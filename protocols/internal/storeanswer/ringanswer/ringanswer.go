@@ -57,7 +57,7 @@ func (h *Hints) Kept(s *storeanswer.Store) []keystage.Backlog {
 func (h *Hints) Began(s *storeanswer.Store) int64 {
 	latest := h.Delivered.Last(nil).Event
 	for _, b := range h.Backlogs {
-		latest = max(latest, cause.Silence(s.Past.Actions(), b.For).Event)
+		latest = max(latest, cause.FellSilent(s.Past, b.Holder, b.For, s.Past.Present()).Event)
 	}
 	return latest
 }
@@ -69,12 +69,11 @@ func Available(s *storeanswer.Store, replicas []engine.NodeID, h *Hints) {
 		return
 	}
 	kept := h.Kept(s)
-	absent := slices.DeleteFunc(slices.Clone(replicas), func(id engine.NodeID) bool {
-		_, how := cause.Absence(s.Past.Actions(), id)
-		return how == ""
-	})
-	wasAway := func(m engine.Moment) bool { return s.After(m.Peer, m.Node, m, m) != "" }
-	delivered := cmp.Or(h.Delivered.Last(wasAway), h.Delivered.Last(nil))
+	absent := slices.DeleteFunc(slices.Clone(replicas), func(id engine.NodeID) bool { return cause.Absence(&s.Snapshot, id) == "" })
+	wasHit := func(m engine.Moment) bool {
+		return s.Past.Actions().Before(m).Last(func(x engine.Moment) bool { return cause.IsFault(x) && cause.Concerns(x, m.Node) }).Happened()
+	}
+	delivered := cmp.Or(h.Delivered.Last(wasHit), h.Delivered.Last(nil))
 	isOwed := slices.ContainsFunc(h.Backlogs, func(b keystage.Backlog) bool { return b.For == delivered.Node })
 	switch {
 	case len(kept) > 0:
