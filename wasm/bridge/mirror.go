@@ -43,7 +43,7 @@ func (b *Bridge) join(args []string) (*session, error) {
 		return nil, err
 	}
 	s := &session{script: script, next: len(script.Branches), mirror: &mirror{room: r, root: r.Root(n)}}
-	s.sandbox = s.plays() && sandbox.Matches(script)
+	s.sandbox, s.sandboxLines = s.plays() && sandbox.Matches(script), sandboxLines(script.Cluster.Protocol)
 	s.grow()
 	return s, s.turn(s.find(r.Name(n)))
 }
@@ -107,6 +107,7 @@ func (s *session) follow(b *branch) error {
 			m.recent[0], m.recent[1] = m.recent[1], m.recent[0]
 		}
 		m.recent[0].run, m.recent[0].rec, m.recent[0].runner, m.recent[0].teller, m.recent[0].fix = nil, nil, nil, story.Teller{}, fixSearch{}
+		m.recent[0].pending = storyEnd{}
 		m.recent = m.recent[1:]
 	}
 	return nil

@@ -23,7 +23,7 @@ func (s *session) Opening(r *schema.Request) (*schema.Opening, error) {
 	if err != nil {
 		return nil, err
 	}
-	w, err := s.rec.Seek(k)
+	w, err := s.rec.Seek(s.afterSetup(k))
 	if err != nil {
 		return nil, err
 	}

@@ -6,6 +6,7 @@ import (
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/scenario"
+	"quorumlab/protocols/sim"
 	"quorumlab/wasm/internal/convert"
 	"quorumlab/wasm/internal/explain/sandbox"
 	"quorumlab/wasm/internal/schema"
@@ -36,6 +37,7 @@ func (s *session) Sandbox(r *schema.Request) (*schema.SandboxState, error) {
 	if box == nil {
 		return nil, say.Errorf("sandbox: %s has no sandbox", s.script.Cluster.Protocol.Name)
 	}
+	k = s.afterSetup(k)
 	w, err := s.rec.Seek(k)
 	if err != nil {
 		return nil, err
@@ -50,7 +52,7 @@ func (s *session) Sandbox(r *schema.Request) (*schema.SandboxState, error) {
 	open := w.Ending() == nil && (s.mirror == nil || s.plays()) && s.challenge == nil
 	snapshot, applies := w.Snapshot(nil), make([]bool, len(box.Incidents))
 	for i, in := range box.Incidents {
-		applies[i] = open && len(in.Lines(snapshot)) > 0
+		applies[i] = open && len(in.Lines(snapshot)) > 0 && (in.When == nil || len(scenario.IncidentLines(atPhase(w, &in), &in)) > 0)
 	}
 	for i := range box.Incidents {
 		if open && !applies[i] { // this seeks, which invalidates the snapshot
@@ -79,6 +81,7 @@ func (s *session) Incident(r *schema.Request) (*schema.IncidentResponse, error) 
 	if s.challenge != nil {
 		return nil, errors.New("incident: incidents are not available in a challenge")
 	}
+	k = s.afterSetup(k)
 	if s.isPlanned(r) {
 		place, err := s.rehearse(k, t, &incidents[i])
 		return &schema.IncidentResponse{Place: place}, err
@@ -92,12 +95,7 @@ func (s *session) Incident(r *schema.Request) (*schema.IncidentResponse, error) 
 		return nil, err
 	}
 	pressed := w.Count()
-	if incidents[i].When != nil {
-		if c := w.Checkpoint(); c != nil {
-			w = c
-			sandbox.Await(w, &incidents[i])
-		}
-	}
+	w = atPhase(w, &incidents[i])
 	actions, chapter, err := s.script.ResolveIncident(w, &incidents[i])
 	if err != nil {
 		return nil, err
@@ -133,6 +131,19 @@ func (s *session) Incident(r *schema.Request) (*schema.IncidentResponse, error) 
 	run := s.run(pressed)
 	run.Rewound = rewound
 	return &schema.IncidentResponse{Run: run}, nil
+}
+
+// atPhase returns the world in which an incident that is pressed in w happens: w itself, or a copy that has run on to the incident's phase.
+func atPhase(w *sim.World, in *engine.Incident) *sim.World {
+	if in.When == nil {
+		return w
+	}
+	c := w.Checkpoint()
+	if c == nil {
+		return w
+	}
+	sandbox.Await(c, in)
+	return c
 }
 
 // truncate sets a branch's chapter lines and milestones to those of another that its recording still covers.

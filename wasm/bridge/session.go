@@ -51,7 +51,8 @@ type session struct {
 
 	mirror *mirror // nil where the page drives the run
 
-	sandbox bool // the script is the protocol's sandbox, or the page has said that this is a sandbox run
+	sandbox      bool     // the script is the protocol's sandbox, or the page has said that this is a sandbox run
+	sandboxLines []string // the actions of the protocol's sandbox
 }
 
 // A branch is one run. runner carries out the script's lines; once a person has acted it is nil, and the text is what was
@@ -72,6 +73,7 @@ type branch struct {
 	marks      []scenario.Mark // its chapter lines
 	milestones []scenario.Milestone
 	teller     story.Teller
+	pending    storyEnd // of the story that was told last, if its outcome lacked the causes
 	fix        fixSearch
 }
 
@@ -85,7 +87,7 @@ func newSession(text string, lookup func(string) *engine.Protocol) (*session, er
 	if err := bounds().Check(script); err != nil {
 		return nil, err
 	}
-	s := &session{script: script, sandbox: sandbox.Matches(script)}
+	s := &session{script: script, sandbox: sandbox.Matches(script), sandboxLines: sandboxLines(script.Cluster.Protocol)}
 	if err := s.startNext(); err != nil {
 		return nil, err
 	}
@@ -232,7 +234,7 @@ func (s *session) Act(r *schema.Request) (*schema.Run, error) {
 	if err := bounds().CheckAction(a); err != nil {
 		return nil, err
 	}
-	if _, err := s.perform(k, t, []sim.Action{a}); err != nil {
+	if _, err := s.perform(s.afterSetup(k), t, []sim.Action{a}); err != nil {
 		return nil, err
 	}
 	return s.run(s.rec.Head().Count()), nil
@@ -415,7 +417,7 @@ func (s *session) Branch(r *schema.Request) (*schema.Run, error) {
 	case s.pending():
 		return nil, errors.New("branch: the scenario is still running; wait for it to finish")
 	}
-	rec, err := s.rec.Fork(k)
+	rec, err := s.rec.Fork(s.afterSetup(k))
 	if err != nil {
 		return nil, err
 	}

@@ -17,6 +17,13 @@ import (
 // noEnd is the end of a run that plays on.
 const noEnd engine.Time = -1
 
+// A storyEnd identifies the run that a story is about. A rewind replaces the head.
+type storyEnd struct {
+	head  *sim.World
+	last  sim.EventID
+	until engine.Time
+}
+
 func (s *session) Story(r *schema.Request) (*schema.Story, error) {
 	upto, err := option(r.Args, "upto=", 0, 1<<31, -1)
 	if err != nil {
@@ -46,9 +53,18 @@ func (s *session) Story(r *schema.Request) (*schema.Story, error) {
 	} else {
 		src, ready = s.wholeSource(&budget)
 	}
-	told, done := s.shown.teller.Tell(src, max(1, budget))
-	if o := told.Outcome; o != nil && o.Pending && s.shown.teller.FindCauses(s.budget) {
-		told, done = s.shown.teller.Tell(src, max(1, budget))
+	b, end := s.shown, storyEnd{s.rec.Head(), src.Last, src.Until}
+	// Telling the story again can take longer than a request's share of the reruns.
+	if slices.Contains(r.Args, "causes") && b.pending == end && !b.teller.FindCauses(s.budget) {
+		return &schema.Story{More: true}, nil
+	}
+	told, done := b.teller.Tell(src, max(1, budget))
+	if o := told.Outcome; o != nil && o.Pending && b.teller.FindCauses(s.budget) {
+		told, done = b.teller.Tell(src, max(1, budget))
+	}
+	b.pending = storyEnd{}
+	if o := told.Outcome; o != nil && o.Pending {
+		b.pending = end
 	}
 	out := &schema.Story{More: !ready || !done, Outcome: endCard(told.Outcome, src.Until)}
 	for i := range told.Chapters {
@@ -72,14 +88,14 @@ func (s *session) Story(r *schema.Request) (*schema.Story, error) {
 // settledAt reports whether a sandbox would show its end card by event k and time t: its run has ended, or its last fault has had
 // time to show its effects.
 func (s *session) settledAt(k sim.EventID, t engine.Time) bool {
-	last := engine.Time(0)
-	for _, a := range s.rec.Actions() {
+	last := noEnd
+	for _, a := range s.rec.Actions()[s.setup():] {
 		if a.At.At <= t {
 			last = a.At.At
 		}
 	}
 	ending := s.rec.Head().Ending()
-	return last > 0 && (ending != nil && ending.Event <= k || t >= last+engine.Time(sandbox.Settle(s.script.Cluster.Protocol)))
+	return last != noEnd && (ending != nil && ending.Event <= k || t >= last+engine.Time(sandbox.Settle(s.script.Cluster.Protocol)))
 }
 
 func endCard(o *story.Outcome, end engine.Time) *schema.Outcome {
@@ -181,7 +197,7 @@ func (s *session) end() engine.Time {
 		return s.challenge.Until()
 	case s.isSandbox() && b.runner != nil && len(b.marks) > 0 && b.until >= settled: // slow settings need more time to play out
 		return b.until
-	case s.isSandbox() && last <= 0 && !s.hasIncident():
+	case s.isSandbox() && len(actions) == s.setup() && !s.hasIncident():
 		return noEnd
 	case s.isSandbox():
 		return settled

@@ -92,9 +92,10 @@ type SessionRequests interface {
 	// time in µs at which otlp begins. It has no budget. An empty range is an error.
 	Export(*Request) (*Exported, error)
 
-	// story S [sandbox|planned] [upto=K [paused=T]] [events=N]: the run in chapters. With upto, as if it stopped at event K, without end, outcome
-	// or description; but for a room paused at T, a sandbox run that has ended or settled gets its end and outcome. The body may be a
-	// Reading's deployment, which then limits verdicts and advice.
+	// story S [sandbox|planned] [upto=K [paused=T]] [causes] [events=N]: the run in chapters. With upto, as if it stopped at event K,
+	// without end, outcome or description; but for a room paused at T, a sandbox run that has ended or settled gets its end and outcome.
+	// With causes, the response has nothing but more while the outcome that was told last is pending. The body may be a Reading's
+	// deployment, which then limits verdicts and advice.
 	Story(*Request) (*Story, error)
 	// sandbox S K [planned]: the sandbox's settings, and the incidents that apply after event K. planned says that a mirror has a class
 	// plan's run: each incident is then tried out on a copy, in which the scenario plays on.

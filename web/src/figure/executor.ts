@@ -188,7 +188,8 @@ export class Alone implements Executor {
     try {
       const at = await session.act(k, t, line);
       host.acted(line, t);
-      this.#markMine(session.branch, k, at);
+      // At the very start, the action follows the scenario's workload.
+      this.#markMine(session.branch, Math.max(k, session.kept), at);
       player.show(at);
       session.computeTo(player.t + host.sight);
       return undefined;

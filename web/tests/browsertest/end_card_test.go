@@ -19,7 +19,7 @@ const cardHelpers = layoutHelpers + `;
 const lateParts = `{
 	const {session} = lab.figure.player, ask = session.ask.bind(session), released = new Promise(go => window.release = go);
 	session.ask = async (request, body) => {
-		if (/^(story|fix) \d+$|^fix /.test(request)) await released;
+		if (/ causes$|^fix /.test(request)) await released;
 		if (request.startsWith('fix ')) return {fix: {settings: 'pre-vote=true', label: 'pre-vote=true'}};
 		const response = await ask(request, body), {outcome} = response;
 		if (outcome) outcome.fixable = true;
@@ -61,6 +61,13 @@ func TestLateStepsDoNotReopenAClosedCard(t *testing.T) {
 	p.run(`release()`)
 	p.until("the steps arrive", `$('.steps ol:not([aria-busy]) li')`)
 	p.must("the card stays closed", `$('.end-card.closed') && lab.shadowRoot.activeElement === $('.reopen')`)
+}
+
+func TestFaultsInTheFirstChapterKeepTheProposalAndEndInACard(t *testing.T) {
+	t.Parallel()
+	p := figure(t, "/play/paxos", smallLaptop)
+	p.run(cardHelpers + `; lab.figure.show(0); await toCard('crash n4', 'crash n5')`)
+	p.until("the card shows the chosen value", `/foo/.test($('.end-card.ended .answer')?.innerText)`)
 }
 
 func TestALongCardKeepsAllItsChoicesAboveThePlaybackBar(t *testing.T) {

@@ -23,6 +23,8 @@ export class RoomStory {
   #fetchedPaused: number | undefined;
   #pending = false;
   #nextAt = 0;
+  /** The timer of a request that waits for its turn. */
+  #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(private readonly mirror: Mirror, private readonly figure: Pick<Figure, "element" | "redraw">) {
     this.#edits = mirror.edits;
@@ -39,17 +41,23 @@ export class RoomStory {
     if (edited) this.#fetched = undefined;
     [this.#edits, this.#reached] = [edits, k];
     this.#story &&= storyUpTo(this.#story, certain);
+    const wasPaused = this.#paused !== undefined;
     this.#paused = paused !== undefined && isSandboxRun(this.mirror) ? Math.floor(paused) : undefined;
     const stale = this.#fetched !== k || this.#fetchedPaused !== this.#paused;
     if (stale && this.#story?.outcome) this.#story = { chapters: this.#story.chapters, ticks: this.#story.ticks, stretches: [] };
-    if (stale && !this.#pending) {
+    // The end card does not wait for the interval.
+    const justPaused = this.#paused !== undefined && !wasPaused;
+    if (justPaused) this.#nextAt = 0;
+    if (stale && (!this.#pending || (justPaused && this.#timer !== undefined))) {
       this.#pending = true;
-      setTimeout(() => void this.#fetch(), this.#nextAt - performance.now());
+      clearTimeout(this.#timer);
+      this.#timer = setTimeout(() => void this.#fetch(), this.#nextAt - performance.now());
     }
     return this.#story;
   }
 
   async #fetch(): Promise<void> {
+    this.#timer = undefined;
     // A page that has joined late loads the run's past first.
     await this.mirror.whole;
     const { mirror, figure } = this, k = this.#reached, paused = this.#paused, edits = this.#edits, start = performance.now();
@@ -58,7 +66,7 @@ export class RoomStory {
     const kind = mirror.planned ? " planned" : isSandboxRun(mirror) ? " sandbox" : "";
     const options = `${kind} upto=${k}${paused === undefined ? "" : ` paused=${paused}`}`;
     // The room goes on without a story. If the engine has died, the next frame request reports it.
-    const ask = (): Promise<Story | undefined> => mirror.ask(`story ${mirror.id}${options}`).catch(() => undefined);
+    const ask = (more = ""): Promise<Story | undefined> => mirror.ask(`story ${mirror.id}${options}${more}`).catch(() => undefined);
     let story: Story | undefined;
     if (visible) {
       do story = await ask();
@@ -71,7 +79,7 @@ export class RoomStory {
     if (edits === mirror.edits) {
       const ending = story?.outcome && { outcome: story.outcome, last: k };
       [this.#story, this.#fetched, this.#fetchedPaused] = [story && { chapters: story.chapters, ticks: story.ticks, stretches: [], ...ending }, k, paused];
-      void this.#completeSteps(ask);
+      void this.#completeSteps(() => ask(" causes"));
     }
     figure.redraw();
   }

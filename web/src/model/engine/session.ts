@@ -198,6 +198,8 @@ export class Session {
 
   /** The time to which the last action rewound the run, if it did. */
   rewound: number | undefined;
+  /** Whether the user has applied an action or an incident. */
+  acted = false;
 
   /** Applies an action, or the sandbox's incident with that index, after k events at time t. Discards everything later, and returns the event to show. */
   async act(k: number, t: number, action: string | number): Promise<number> {
@@ -207,6 +209,7 @@ export class Session {
     const run = typeof action === "number" ? ((await this.ask(`incident ${place} ${action}`)) as Run) : await this.ask(`act ${place}`, action);
     const at = this.#apply(run);
     this.rewound = run.rewound;
+    this.acted = true;
     this.wanted = Math.max(this.run.timeOf(at), this.deadline ?? 0);
     return at;
   }

@@ -10,7 +10,7 @@ export interface Telling {
   readonly sandbox: boolean;
   /** Whether the end card may offer a rerun. */
   readonly fixes: boolean;
-  /** A story that ends no later than this has no ending: the figure opens there, and Play continues the run. */
+  /** A story that ends no later than this has no ending until the reader acts: the figure opens there, and Play continues the run. */
   readonly opensAt: number;
 }
 
@@ -116,7 +116,7 @@ export class Teller {
     this.#completing = story;
     let told: Story | undefined;
     do {
-      told = await session.ask(`story ${session.id}`, this.#deployment).catch(() => undefined);
+      told = await session.ask(`story ${session.id} causes`, this.#deployment).catch(() => undefined);
       if (story !== this.story || !this.current) return;
     } while (told?.more === true || told?.outcome?.pending);
     this.story = { ...story, outcome: told?.outcome ?? { ...outcome, pending: false } };
@@ -124,23 +124,23 @@ export class Teller {
   }
 
   #paced(story: Story, limit: Limit | undefined): PacedStory {
-    const { run, decl, ended } = this.session, { ticks } = story, end = limit?.t ?? story.end ?? 0;
+    const { run, decl, ended, acted } = this.session, { ticks } = story, end = limit?.t ?? story.end ?? 0;
     const chapters = story.chapters.filter((c) => c.event <= (limit?.event ?? Infinity) && c.t <= (end || Infinity));
-    if (!limit && (story.end === undefined || (end <= this.telling.opensAt && !ended))) return { chapters, ticks, stretches: [] };
+    if (!limit && (story.end === undefined || (end <= this.telling.opensAt && !ended && !acted))) return { chapters, ticks, stretches: [] };
     // Bulk traffic is not narrated. Without client operations to show when it flows, assume that it always does.
     const moments = decl.masses && !ticks.length ? undefined : [...run.lines(run.countAt(end), Infinity), ...ticks].map((x) => x.t).sort((a, b) => a - b);
     const stretches = plan(chapters.map((c) => c.t), end, run.usualFlight, moments);
     return limit ? { chapters, ticks, stretches, pauses: story.pauses ?? [] } : { ...story, chapters, stretches, last: run.countAt(end) };
   }
 
-  /** The content of the end card. The first call starts the searches for its faults and for a fix. */
+  /** The content of the end card. Calling it starts the search for its faults, and then that for a fix, since they share a worker. */
   ending(): Ending | undefined {
     const outcome = this.story?.outcome;
     if (!outcome) return undefined;
     void this.#completeSteps();
     // A room's stored build may be older than fixable.
     const fixable = outcome.fixable ?? (outcome.verdict ?? "good") !== "good";
-    if (!this.#fix && this.telling.fixes && fixable) void this.#findFix();
+    if (!this.#fix && this.telling.fixes && fixable && !outcome.pending) void this.#findFix();
     return { outcome, fix: this.#fix?.fix, reruns: this.#fix?.says, was: this.was };
   }
 
