@@ -2,6 +2,7 @@ package search
 
 import (
 	"maps"
+	"slices"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
@@ -63,7 +64,7 @@ func (s *Search) takeOver(hold bool) (*sim.Recording, error) {
 	if !w.Clonable() {
 		return nil, say.Errorf("search: cannot copy or compare the state of a %s node", s.protocol.Name)
 	}
-	if w.Loaded() {
+	if w.Loaded() && slices.ContainsFunc(r.Actions(), func(a sim.Placed) bool { return loadsAfter(a.Action, w.Now()) }) {
 		return nil, say.Errorf("search: a load is still issuing commands; start before it begins or after it ends")
 	}
 	if waiting := w.Undecided(); len(waiting) > 0 { // the search explores only the protocol's own choices
@@ -100,6 +101,12 @@ func (s *Search) takeOver(hold bool) (*sim.Recording, error) {
 		return nil, say.Errorf("search: pending disk writes never finish")
 	}
 	return r, nil
+}
+
+// loadsAfter reports whether an action is a load that has not reached its end by a time.
+func loadsAfter(a sim.Action, t engine.Time) bool {
+	load, ok := a.(sim.Load)
+	return ok && (load.Until == 0 || load.Until > t)
 }
 
 // settleMax limits the wait for disks to sync, in gaps.

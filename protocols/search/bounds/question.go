@@ -89,7 +89,7 @@ func SmallBut(p *engine.Protocol, words string) (*scenario.Script, error) {
 	return scenario.Parse(line, lookup)
 }
 
-// Usual returns the commands that a search of the scenario's cluster issues by default.
+// Usual returns the commands that a search of the scenario's cluster issues by default, without those for nodes that it lacks.
 func Usual(s *scenario.Script) ([]engine.Asked, error) {
 	p := s.Cluster.Protocol
 	if p.Explore.Commands == nil {
@@ -99,7 +99,8 @@ func Usual(s *scenario.Script) ([]engine.Asked, error) {
 	if err != nil {
 		return nil, err
 	}
-	return p.Explore.Commands(run.Main().Recording().Head().Global().IDs), nil
+	ids := run.Main().Recording().Head().Global().IDs
+	return slices.DeleteFunc(slices.Clone(p.Explore.Commands(ids)), func(a engine.Asked) bool { return !slices.Contains(ids, a.To) }), nil
 }
 
 // Command formats the arguments of an ask line.

@@ -39,7 +39,7 @@ func (f *finder) Tell(r *schema.Request) (*schema.Counterexample, error) {
 		}
 	}
 	t := h.result
-	return &schema.Counterexample{Scenario: t.text, Fork: t.fork.String(), Rest: t.rest, Steps: t.steps, Natural: t.natural}, nil
+	return &schema.Counterexample{Scenario: t.text, Fork: t.fork.String(), Rest: t.rest, Steps: t.steps, Natural: t.natural, Start: h.start}, nil
 }
 
 // result turns a finding into a run, without manual control if possible.

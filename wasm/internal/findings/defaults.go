@@ -25,6 +25,11 @@ func (f *finder) Offer(r *schema.Request) (*schema.SearchDefaults, error) {
 	if err != nil {
 		return nil, err
 	}
+	run, err := script.Start(scenario.Main, nil)
+	if err != nil {
+		return nil, err
+	}
+	tooLarge := len(run.Recording().Head().Global().IDs) > nodesMax
 	suggested := suggestedFaults(p)
 	budgets := []schema.FaultBudget{
 		{Name: "crash", Usual: faults.Crashes, Suggested: suggested.Crashes, Never: a.Crashes == engine.Never},
@@ -33,7 +38,7 @@ func (f *finder) Offer(r *schema.Request) (*schema.SearchDefaults, error) {
 		{Name: "cut", Usual: faults.Cuts, Suggested: suggested.Cuts, Never: a.Reliable},
 		{Name: "pause", Usual: faults.Pauses, Suggested: suggested.Pauses, Never: a.Synchronous},
 	}
-	return &schema.SearchDefaults{Faults: budgets, Timers: faults.Timeouts, Asks: asks, Small: *small}, nil
+	return &schema.SearchDefaults{Faults: budgets, Timers: faults.Timeouts, Asks: asks, Small: *small, TooLarge: tooLarge}, nil
 }
 
 // suggestedFaults returns the faults of the protocol's own check or, if that has none, one fault that its fault model allows.

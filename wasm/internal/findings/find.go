@@ -37,6 +37,7 @@ type finder struct {
 type job struct {
 	script *scenario.Script
 	from   *sim.Recording
+	start  string // from as a scenario, if it is not the given run
 	bounds *bounds.Bounds
 	large  bool            // random runs are more promising than the exhaustive search
 	search *search.Search  // nil if the starting run already has a violation
@@ -123,6 +124,9 @@ func (f *finder) begin(name, body string) error {
 		return err
 	}
 	h := &job{script: q.Script, from: q.From, bounds: q.Bounds}
+	if err := h.endLoads(); err != nil {
+		return err
+	}
 	h.large = f.isLarge(q.Script.Cluster.Protocol, len(h.from.Head().Global().IDs))
 	delete(f.jobs, name) // free the old search before allocating the new one
 	if e := h.from.Head().Ending(); e == nil || e.Reason != sim.Violation || len(h.bounds.Mistakes) == 0 {
@@ -130,6 +134,7 @@ func (f *finder) begin(name, body string) error {
 			return say.Errorf("The state space of %d nodes is too large to explore. Use at most %d nodes.", n, nodesMax)
 		}
 		o := q.Options()
+		o.From = h.from
 		memory := h.bounds.Memory
 		if memory == 0 {
 			memory = memoryUsual

@@ -34,7 +34,7 @@ func TestAnInvalidSearchRequestGetsAnErrorMessage(t *testing.T) {
 		{"find 1\ncluster twophase nodes=3 snow=1\n----\n", `"line":1,`},
 		{"find 1\ncluster mutex\n----\nfaults crash=1", `"line":0,"text":"the faults exceed the fault model of mutex`},
 		{"find 1\ncluster rumor nodes=60\n----\n", "The state space of 60 nodes is too large to explore. Use at most 50 nodes."},
-		{"find 1\ncluster mutex\nload n1 acquire every=10ms\nrun 5ms\n----\n", `"text":"a load is still issuing commands`},
+		{"find 1\ncluster mutex\nload n1 acquire every=10ms\nrun 5ms\n----\n", `"states":1,`},
 		{"find 1\n" + two, `"states":1,`},
 		{"find 1 ms=soon", "expected ms=1 to 60000, not soon"},
 		{"tell 1", "nothing has been found yet"},

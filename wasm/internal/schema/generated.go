@@ -794,6 +794,9 @@ func (v *Counterexample) Encode(w *Writer, key string) {
 	}
 	w.Close(']')
 	w.Bool(`"natural":`, v.Natural)
+	if len(v.Start) > 0 {
+		w.String(`"start":`, v.Start)
+	}
 	w.Close('}')
 }
 
@@ -3274,6 +3277,9 @@ func (v *SearchDefaults) Encode(w *Writer, key string) {
 	w.Int(`"timers":`, int64(v.Timers))
 	w.strings(`"asks":`, v.Asks)
 	v.Small.Encode(w, `"small":`)
+	if v.TooLarge {
+		w.Bool(`"tooLarge":`, v.TooLarge)
+	}
 	w.Close('}')
 }
 

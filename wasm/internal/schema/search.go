@@ -36,6 +36,8 @@ type SearchDefaults struct {
 	Timers int           `json:"timers"` // the budget of timeouts: 0 for unlimited, -1 for none
 	Asks   []string      `json:"asks"`   // commands
 	Small  SmallCluster  `json:"small"`
+
+	TooLarge bool `json:"tooLarge,omitempty"` // the given cluster has more nodes than a search accepts
 }
 
 type FaultBudget struct {
@@ -100,6 +102,8 @@ type Counterexample struct {
 	Rest     string               `json:"rest"`     // its lines after that point
 	Steps    []CounterexampleStep `json:"steps"`    // the key events (package protocols/search/story)
 	Natural  bool                 `json:"natural"`  // false if the run needs manually controlled nodes
+
+	Start string `json:"start,omitempty"` // replaces the given run, if the search had to end its loads
 }
 
 type CounterexampleStep struct {

@@ -104,13 +104,26 @@ func (p *tab) finding(mistake string) {
 func TestARunThatCantBeSearchedLeadsToASmallClusterThatCan(t *testing.T) {
 	t.Parallel()
 	p := figure(t, "/play/twophase/all-yes", desktop)
-	p.put("cluster twophase gives-up=true seed=1\nload n1 begin tx=t% from=n2.alice to=n3.bob amount=1 every=1s until=9s\nrun 1s\n")
+	p.put("cluster twophase gives-up=true seed=1\ndecide n2 vote no\nrun 1s\n")
 	p.run(`lab.figure.seek(500000)`)
 	p.finding("")
 	p.click(`press('Find a bad run')`)
-	p.until("the panel explains why the run can't be searched", `/a load is still issuing commands/.test(told())`)
+	p.until("the panel explains why the run can't be searched", `/has not taken effect yet/.test(told())`)
 	p.click(`press('Look for the bug in a small cluster')`)
 	p.until("the run's bug is found in the small cluster", `/is 40 too low/.test(told()) && $('.branches [aria-selected=true]')?.textContent === 'bad-run'`)
+}
+
+func TestAPlayingSandboxIsSearchedFromTheDefaultForm(t *testing.T) {
+	t.Parallel()
+	p := figure(t, "/play/quorum", desktop)
+	p.run(`lab.figure.player.play()`)
+	p.finding("")
+	p.must("the form has commands", `lab.figure.player.playing && finds().querySelector('textarea').value`)
+	p.run(`lab.figure.player.pause()`)
+	p.click(`press('Find a bad run')`)
+	p.until("a stale read is shown", `$('.branches [aria-selected=true]')?.textContent === 'bad-run' && finds().querySelector('li')`)
+	p.must("the loads have ended, and the run fails as expected",
+		`(s => /^at 0ms load .* until=/m.test(s.text) && s.expectations.length > 0 && s.expectations.every(e => e.ok))(lab.figure.player.session)`)
 }
 
 func TestABugThatNeedsOtherSettingsIsFoundInTheSmallCluster(t *testing.T) {

@@ -208,9 +208,10 @@ export interface SessionRequests {
   /** sights S T BRANCH BRANCH [NODE]: whether each node can tell two branches apart at T. */
   sights: SightsResponse;
   /**
-   * story S [sandbox|planned] [upto=K [paused=T]] [events=N]: the run in chapters. With upto, as if it stopped at event K, without end, outcome
-   * or description; but for a room paused at T, a sandbox run that has ended or settled gets its end and outcome. The body may be a
-   * Reading's deployment, which then limits verdicts and advice.
+   * story S [sandbox|planned] [upto=K [paused=T]] [causes] [events=N]: the run in chapters. With upto, as if it stopped at event K,
+   * without end, outcome or description; but for a room paused at T, a sandbox run that has ended or settled gets its end and outcome.
+   * With causes, the response has nothing but more while the outcome that was told last is pending. The body may be a Reading's
+   * deployment, which then limits verdicts and advice.
    */
   story: Story;
   /** switch S NAME: makes another branch current, and reports it from its first event. */
@@ -595,6 +596,8 @@ export interface Counterexample {
   steps: CounterexampleStep[];
   /** false if the run needs manually controlled nodes */
   natural: boolean;
+  /** replaces the given run, if the search had to end its loads */
+  start?: string;
 }
 
 export interface CounterexampleStep {
@@ -2339,6 +2342,8 @@ export interface SearchDefaults {
   /** commands */
   asks: string[];
   small: SmallCluster;
+  /** the given cluster has more nodes than a search accepts */
+  tooLarge?: boolean;
 }
 
 export interface SearchFinding {

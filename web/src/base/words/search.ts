@@ -35,7 +35,7 @@ export enum Words {
   seenAlone = "Only you can see this run.",
   shownToAll = "The room can now see this run.",
   asked = "Commands",
-  askedHelp = "One per line. Each runs once, at any point.",
+  askedHelp = "One per line. Each runs once, at any point. Loads stop where the search starts.",
   lookFor = "Look for",
   anything = "any invariant violation",
   lostWrite = "a lost acknowledged write",

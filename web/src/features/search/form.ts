@@ -74,6 +74,7 @@ export class SearchForm {
       field(Words.lookFor, this.#lookFor), goal,
       h("div", { class: "ql-ctl" }, h("button", { class: "ql-b main" }, icon("find"), Words.title)),
     );
+    if (defaults.tooLarge) this.beginSmall();
   }
 
   get #faultKinds(): SearchDefaults["faults"] {
@@ -82,10 +83,12 @@ export class SearchForm {
 
   /** Follows the playhead. */
   update(view: View): void {
+    const first = !this.#view;
     this.#view = view;
     if (this.element.hidden) return;
     setText(this.#here, Say.from(moment(view.t), view.k));
-    if (!this.#edited && !view.playing) this.#suggest(view);
+    // During playback the commands would change too fast to read.
+    if (!this.#edited && (first || !view.playing)) this.#suggest(view);
   }
 
   /** Suggests the run's upcoming commands. At its end, and for the small cluster, it suggests the protocol's defaults. */

@@ -281,7 +281,10 @@ export class SearchPanel {
     const told = await search.tell(), { player } = this.host;
     if (this.#search !== search || !player) return;
     this.#report.say(verdict(found, begun.until, player.session));
-    const tell = async (start: Start): Promise<void> => {
+    // A run whose loads have been ended is another scenario, and no branch of the reader's or the room's.
+    if (told.start) this.#start = { ...begun, place: undefined };
+    const tell = async (from: Start): Promise<void> => {
+      const start = told.start ? { ...from, text: told.start.trimEnd(), own: undefined } : from;
       const bugs = start.mistakes.map((name) => `${name}=true`).join(" "), { engine } = player.session;
       const text = await withSettings(engine, await moduleOf(engine, start.text, player.session.module), start.text, bugs);
       if (this.#search === search) await this.#showResult(search, new FoundRun({ ...start, text }, told, found.before !== undefined));
