@@ -3,7 +3,18 @@ package main
 // pageBenchmarks measure what a reader waits for and downloads, and what a playing page costs.
 func pageBenchmarks(t *goTests) []benchmark {
 	return []benchmark{{"cold-loads", t.coldLoads}, {"4g", t.fourG}, {"home-playback", t.homePlayback}, {"long-runs", t.longRuns},
-		{"canvas", t.canvas}}
+		{"canvas", t.canvas}, {"causes", t.causes}}
+}
+
+func (t *goTests) causes() ([]result, error) {
+	m, err := t.inBrowser("Causes")
+	const name = "From the end of playback to the causes"
+	return []result{
+		{name: name + ", p50", value: m.get("Causes p50-ms") / 1000, unit: "s", mayBeZero: true},
+		{name: name + ", p95", value: m.get("Causes p95-ms") / 1000, unit: "s", goal: 1.5, mayBeZero: true},
+		longestTask(name, m.get("Causes task-ms")),
+		{name: "From the last click to the causes, p95", value: m.get("Causes click-p95-ms") / 1000, unit: "s"},
+	}, err
 }
 
 func (t *goTests) canvas() ([]result, error) {
