@@ -1,6 +1,7 @@
 package replog
 
 import (
+	"cmp"
 	"slices"
 
 	"quorumlab/protocols/engine"
@@ -82,9 +83,13 @@ func (s *situation) silence(node, peer engine.NodeID, at engine.Moment) engine.C
 	return engine.Claim{Kind: engine.ClaimsSilent, Node: node, Peer: peer, Since: s.Past.Heard(node, peer, after(at)), At: at}
 }
 
-// clickAfter returns the first action after a message was sent. The message may have arrived later than that.
-func (s *situation) clickAfter(heard engine.Moment) engine.Moment {
-	return s.Past.Actions().From(engine.Moment{Event: heard.N + 1}).First(nil)
+// clickAfter returns the first action after a last message was sent, which may be before it arrived. If several come before the next
+// heartbeat is due, it prefers one that names a certain node.
+func (s *situation) clickAfter(heard engine.Moment, id engine.NodeID) engine.Moment {
+	actions := s.Past.Actions().From(engine.Moment{Event: heard.N + 1})
+	return cmp.Or(actions.First(func(m engine.Moment) bool {
+		return cause.Between(heard, m) <= s.heartbeat && slices.Contains(cause.Nodes(m), id)
+	}), actions.First(nil))
 }
 
 // interruption returns the last message between a leader and a server before a moment, and whether the next was overdue by then.
@@ -139,7 +144,7 @@ func (s *situation) findContact() (c contact) {
 			if s.Links.Passes(leader.ID, x.ID) && !s.silent(leader, x) {
 				heard = s.Past.Heard(leader.ID, x.ID, s.afterPresent())
 			}
-			c.lost = latest(c.lost, s.clickAfter(heard))
+			c.lost = latest(c.lost, s.clickAfter(heard, x.ID))
 		case s.supports(x, leader) && s.Past.Statuses().Before(elected).First(at(x.ID)).Happened(): // a new server is not back
 			present = append(present, x.ID)
 		}
@@ -148,7 +153,7 @@ func (s *situation) findContact() (c contact) {
 	for i := len(actions) - 1; i >= max(0, len(actions)-searchDepth) && len(c.returned) == 0; i-- {
 		for _, id := range present {
 			heard, overdue := s.interruption(elected, id, actions[i])
-			if away := s.clickAfter(heard); overdue && away.Event < actions[i].Event {
+			if away := s.clickAfter(heard, id); overdue && away.Event < actions[i].Event {
 				c.returned, c.away, c.back = append(c.returned, id), latest(c.away, away), actions[i]
 			}
 		}

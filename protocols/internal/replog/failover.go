@@ -10,9 +10,10 @@ import (
 
 // A failover leads from the loss of a leader to the election of the next. Title, counter and steps all measure it from start to won.
 //
-// It starts at the first action after the old leader sent the last message that the winner handled. If a majority went on hearing the
-// old leader for longer, or there is no winner yet, the majority's last message counts. Where no action follows that message, or the
-// old leader was deposed while it was still heard, it starts at the event that deposed it.
+// It starts at the first action after the old leader sent the last message that the winner handled: see
+// [situation.clickAfter]. If a majority went on hearing the old leader for longer, or there is no winner yet, the majority's last
+// message counts. Where no action follows that message, or the old leader was deposed while it was still heard, it starts at the event
+// that deposed it.
 type failover struct {
 	old, won engine.Moment // the two elections; won has not happened while there is no new leader
 	start    engine.Moment
@@ -37,7 +38,7 @@ func (s *situation) findFailover(old, won engine.Moment) failover {
 	f.rival = s.candidacyBehind(f.deposed, old)
 
 	end := cmp.Or(f.deposed, until)
-	click := s.clickAfter(s.lastHeard(f, end))
+	click := s.clickAfter(s.lastHeard(f, end), old.Node)
 	recent := 2 * cmp.Or(s.heartbeat, patience/2)
 	stillHeard := f.down.N > old.N && (cause.Between(click, f.down) < recent || s.heartbeat == 0 && f.down.Event < until.Event)
 	switch {
@@ -84,14 +85,16 @@ func (s *situation) deposal(elected, until engine.Moment) engine.Moment {
 
 // lastHeard returns the old leader's last message before a moment, as [failover] defines it.
 func (s *situation) lastHeard(f failover, before engine.Moment) engine.Moment {
-	last := engine.Moment{N: max(f.old.Event, s.Past.Heard(f.won.Node, f.old.Node, before).N)}
-	config := s.configured(f.old.Node)
-	sent := func(id engine.NodeID) int64 { return s.Past.Heard(id, f.old.Node, before).N }
+	heard := func(id engine.NodeID) engine.Moment { return s.Past.Heard(id, f.old.Node, before) }
+	last, config := heard(f.won.Node), s.configured(f.old.Node)
+	if last.N < f.old.Event {
+		last = engine.Moment{At: f.old.At, N: f.old.Event}
+	}
 	for _, x := range s.servers {
-		event := sent(x.ID)
-		heardSince := func(id engine.NodeID) bool { return id == f.old.Node || sent(id) >= event }
-		if event > last.N && config != nil && config.Count(heardSince).Majority {
-			last.N = event
+		m := heard(x.ID)
+		heardSince := func(id engine.NodeID) bool { return id == f.old.Node || heard(id).N >= m.N }
+		if m.N > last.N && config != nil && config.Count(heardSince).Majority {
+			last = m
 		}
 	}
 	return last

@@ -128,13 +128,17 @@ func (s *situation) explainSurvival(c contact) {
 		}
 		s.Explain("% will step down when it sees the higher %.", leader.ID, s.Epoch)
 		s.offerPreVote()
-		last := s.Past.Statuses().Last(func(m engine.Moment) bool { return m.N == ahead.Epoch && raisesEpoch(m) })
+		raised := func(m engine.Moment) bool { return m.N == ahead.Epoch && raisesEpoch(m) }
+		last := s.Past.Statuses().Last(at(ahead.ID))
+		if !raised(last) {
+			last = s.Past.Statuses().Last(raised)
+		}
 		candidacy := s.Past.Statuses().First(func(m engine.Moment) bool { return m.Node == last.Node && m.N > leader.Epoch && raisesEpoch(m) })
 		s.Because(candidacy, "", "% starts an election, and each attempt raises its %", candidacy.Node, s.Epoch)
 	case preVote.Happened():
 		s.Because(preVote, "", "% starts a pre-vote, which leaves its % unchanged", preVote.Node, s.Epoch)
 	}
-	if len(s.Why) == 0 {
+	if len(s.Why) == 0 && !s.commitSince(since, nil).Happened() {
 		s.BecauseOf(c.lost)
 	}
 	s.becauseProgress(since)
@@ -183,7 +187,7 @@ func (s *situation) explainStale() bool {
 // explainRestored explains a leader that has outlasted a time without any majority.
 func (s *situation) explainRestored(c contact) {
 	s.Conclude(engine.Good, "Majority restored", "% has a majority again, and still leads % %", s.active.ID, s.Epoch, s.active.Epoch)
-	s.Explain("It was out of contact with too many servers to %, but no other server was elected.", s.Commit)
+	s.Explain("Its heartbeats or their responses were interrupted, but no other server was elected.")
 	s.explainWait(c.away)
 	s.BecauseOf(c.away)
 	s.becauseProgress(c.back)

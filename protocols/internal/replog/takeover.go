@@ -63,6 +63,7 @@ func (s *situation) explainDisruption() {
 		s.becauseSteppedDown()
 	}
 	s.becauseElected()
+	s.explainStale()
 	s.offerPreVote()
 }
 
@@ -99,7 +100,7 @@ func (s *situation) explainCompleteness() {
 		return
 	}
 	if s.Reproposes {
-		s.Explain("Phase 1 gave it every value that was chosen before, so none was lost.").Citing(claimCommit(commit))
+		s.Explain("After phase 1 it has every value that was chosen before, so none was lost.").Citing(claimCommit(commit))
 	} else {
 		s.Explain("Its log has every entry that was committed before, so none was lost.").Citing(claimCommit(commit))
 	}
