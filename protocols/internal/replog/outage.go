@@ -200,6 +200,9 @@ func (s *situation) explainFlapping() {
 	candidacy := s.Past.Statuses().From(before).Before(s.elected).Last(func(m engine.Moment) bool {
 		return m.Node == s.elected.Node && raisesEpoch(m)
 	})
+	if down := s.Past.Statuses().From(after(before)).First(at(before.Node)); before.Node == candidacy.Node && down.Event < candidacy.Event {
+		s.Because(down, "", "% steps down", down.Node)
+	}
 	s.Because(candidacy, "", "% times out, and starts another election", candidacy.Node)
 	s.becauseElected()
 	s.offerPreVote()
