@@ -132,7 +132,8 @@ func (s *situation) becauseOfCommit(commit engine.Moment) {
 		Citing(claimCommit(commit))
 }
 
-// explainHalt mentions the last halt of a server that is down, unless a step has. The page's step for the restart would otherwise suggest that the server was back.
+// explainHalt mentions the last halt of a server that is down, unless a step has. The page's step for the restart would
+// otherwise suggest that the server was back.
 func (s *situation) explainHalt() {
 	halt := s.Past.Remembered(topicHalt).Last(func(m engine.Moment) bool { return s.Member(m.Node).Down })
 	told := slices.ContainsFunc(s.Why, func(r engine.Reason) bool { return r.Moment.Event == halt.Event })

@@ -64,7 +64,8 @@ func (s *situation) contacts(from *server) (claims []engine.Claim) {
 	now := s.Past.Present()
 	for _, id := range s.IDs {
 		if id != from.ID {
-			claims = append(claims, engine.Claim{Kind: engine.ClaimsUnreachable, Denied: s.Connected(from.ID, id), Node: from.ID, Peer: id, At: now})
+			link := engine.Claim{Kind: engine.ClaimsUnreachable, Denied: s.Connected(from.ID, id), Node: from.ID, Peer: id, At: now}
+			claims = append(claims, link)
 		}
 	}
 	for _, x := range s.servers {
@@ -118,7 +119,9 @@ func (s *situation) hadContact(elected, at engine.Moment) []engine.NodeID {
 
 // hadMajority reports whether a majority had received a leader's latest heartbeat at a moment, and in Raft had responded.
 func (s *situation) hadMajority(elected, at engine.Moment) bool {
-	fresh := func(node, peer engine.NodeID) bool { return 2*cause.Between(s.Past.Heard(node, peer, at), at) < 3*s.heartbeat }
+	fresh := func(node, peer engine.NodeID) bool {
+		return 2*cause.Between(s.Past.Heard(node, peer, at), at) < 3*s.heartbeat
+	}
 	return s.heartbeat == 0 || s.active.Count(func(id engine.NodeID) bool {
 		return id == elected.Node || fresh(id, elected.Node) && (s.Reproposes || fresh(elected.Node, id))
 	}).Majority

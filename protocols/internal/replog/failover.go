@@ -41,10 +41,11 @@ func (s *situation) findFailover(old, won engine.Moment) failover {
 	click := s.clickAfter(s.lastHeard(f, end), old.Node)
 	recent := 2 * cmp.Or(s.heartbeat, patience/2)
 	stillHeard := f.down.N > old.N && (cause.Between(click, f.down) < recent || s.heartbeat == 0 && f.down.Event < until.Event)
+	direct := s.Past.Heard(f.deposed.Node, f.rival.Node, after(f.deposed)).N == f.rival.Event
 	switch {
 	case click.Happened() && click.Event < end.Event && !stillHeard:
 		f.start, f.byAction = click, true
-	case f.rival.Event > old.Event && cause.Between(f.rival, f.deposed) < recent:
+	case f.rival.Event > old.Event && direct && cause.Between(f.rival, f.deposed) < recent:
 		f.start = f.rival
 	default:
 		f.start = f.deposed

@@ -171,20 +171,16 @@ func (s *situation) explainElection(best *server, tally Tally) {
 
 // flaps returns the elections since the last action if each leader is soon deposed, or else nil. That takes three elections, or two
 // of servers that both reach a majority but not each other.
-func (s *situation) flaps() (won engine.Moments) {
+func (s *situation) flaps() engine.Moments {
 	since, least := s.Past.Actions().Last(nil), 3
-	a, b := s.server(s.Past.Statuses().Before(s.elected).Last(engine.Is("leader")).Node), s.server(s.elected.Node)
+	a, b := s.server(s.elections.Before(s.elected).Last(nil).Node), s.server(s.elected.Node)
 	if b == nil || s.Since(s.elected) >= patience || !s.reachesMajority(b) {
 		return nil
 	}
 	if a != nil && !s.inContact(a, b) && s.reachesMajority(a) {
 		least = 2
 	}
-	for _, m := range s.Past.Statuses().From(since) {
-		if m.Name == "leader" {
-			won = append(won, m)
-		}
-	}
+	won := s.elections.From(since)
 	if len(won) < least || s.campaignedOnCommand(since) {
 		return nil
 	}
@@ -271,7 +267,8 @@ func (s *situation) explainStuck(stale *server) {
 		s.Conclude(engine.Degraded, "Unacknowledged", "% is %, but % has not learned that", text, s.Committed, stale.ID).
 			Citing(s.claimCommitted(op.ID, index))
 		commit := s.commitSince(s.elected, s.covers(index))
-		s.Because(commit, logOf(leader.ID), "% has % too, and learns that it is %", leader.ID, text, s.Committed).Citing(claimLearned(op.ID, commit))
+		s.Because(commit, logOf(leader.ID), "% has % too, and learns that it is %", leader.ID, text, s.Committed).
+			Citing(claimLearned(op.ID, commit))
 	} else {
 		s.Conclude(engine.Degraded, "Two leaders", "Only % can %; % is stuck at %", leader.ID, s.Commit, text, stale.ID).
 			Citing(s.claimCommitted(op.ID, 0).Not())

@@ -11,6 +11,9 @@
 // The same code then says "term" and "committed" for Raft, and "ballot" and "chosen" for Multi-Paxos. What a later state doesn't show,
 // a server reports in the step in which it happens. For example, a deposed leader calls [Discarded] when it replaces a conflicting
 // entry, since its log will have no trace of that entry.
+//
+// The answer decides from events, and knows no kind of fault. contact.go says who reaches whom, failover.go when a failover starts, and
+// writes.go what has become of a request. The other files choose the words.
 package replog
 
 import (

@@ -14,8 +14,9 @@ type situation struct {
 	heartbeat engine.Duration // 0 without timers
 
 	// active is the leader that can reach a majority of servers which still accept its epoch, or nil.
-	active *server
-	// elected is the last election, and failover the last change of leader, which may be incomplete.
+	active    *server
+	elections engine.Moments
+	// elected is the last of them, and failover the last change of leader, which may be incomplete.
 	elected  engine.Moment
 	failover failover
 
@@ -32,19 +33,28 @@ func (e *Engine) assess(a *engine.Answer) *situation {
 			s.active = l
 		}
 	}
-	s.elected = a.Past.Statuses().Last(engine.Is("leader"))
+	s.findElections()
 	if s.active == nil {
 		s.failover = s.findFailover(s.elected, engine.Moment{})
 	} else {
 		// If an epoch has two leaders, the first of them ended the failover.
-		old, won := a.Past.Statuses().Before(s.elected).Last(engine.Is("leader")), s.elected
+		old, won := s.elections.Before(s.elected).Last(nil), s.elected
 		if old.Happened() && old.N == won.N && old.Node != won.Node {
-			old, won = a.Past.Statuses().Before(old).Last(engine.Is("leader")), old
+			old, won = s.elections.Before(old).Last(nil), old
 		}
 		s.failover = s.findFailover(old, won)
 	}
 	s.countWrites()
 	return s
+}
+
+// findElections leaves out those that late responses let a server win when a higher epoch already had a leader. They change nothing.
+func (s *situation) findElections() {
+	for _, m := range s.Past.Statuses() {
+		if m.Name == "leader" && (m.N >= s.elected.N || s.active != nil && m.Event == s.electionOf(s.active).Event) {
+			s.elections, s.elected = append(s.elections, m), m
+		}
+	}
 }
 
 // supports reports whether a server is in contact with a leader, and would accept its entries.

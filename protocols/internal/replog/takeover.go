@@ -146,7 +146,11 @@ func (s *situation) explainInherited(op engine.Op) {
 	committed, learned := s.claimCommitted(op.ID, index), claimLearned(op.ID, commit)
 	switch {
 	case commit.Happened() && s.Reproposes:
-		s.Conclude(engine.Good, "Recovered", "% finished %'s proposal: % is chosen in slot %", leader.ID, op.Client, text, index).Citing(committed)
+		whose := op.Client.String() + "'s"
+		if op.Client == leader.ID {
+			whose = "its earlier"
+		}
+		s.Conclude(engine.Good, "Recovered", "% finished % proposal: % is chosen in slot %", leader.ID, whose, text, index).Citing(committed)
 		s.Because(commit, logOf(leader.ID), "A majority has accepted %, so % learns that it is chosen", text, leader.ID).Citing(learned)
 	case commit.Happened() && commit.Text != text:
 		s.Conclude(engine.Good, "Recovered", "% survived: % had it, and committed it in term %", text, leader.ID, leader.Epoch).Citing(learned)
