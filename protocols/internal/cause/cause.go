@@ -14,7 +14,7 @@
 // These look for certain verbs among the actions, and miss whatever else has the same effect. They may only choose words.
 //
 //   - [Outage]: the action that has a node down or paused. It does tell whether a process was stopped at an earlier moment.
-//   - [Cut]: the action that has a link cut. [Apart] is either of the two.
+//   - [Cut]: the action that has a link cut.
 //   - [Repair] and [LastRepair]: the action that ended a fault.
 package cause
 

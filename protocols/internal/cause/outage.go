@@ -43,13 +43,3 @@ func lastCut(actions engine.Moments, a, b engine.NodeID) engine.Moment {
 	}
 	return last
 }
-
-// Apart returns the fault that keeps a from getting a response from b: an outage of either, or a cut link. Of several, it is the first.
-func Apart(actions engine.Moments, a, b engine.NodeID) (first engine.Moment) {
-	for _, m := range [...]engine.Moment{Outage(actions, a), Outage(actions, b), Cut(actions, a, b)} {
-		if m.Happened() && (!first.Happened() || m.Event < first.Event) {
-			first = m
-		}
-	}
-	return first
-}

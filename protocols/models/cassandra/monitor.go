@@ -54,14 +54,14 @@ func facts() []any { return []any{Took{}, Written{}, Began{}, Ended{}, purged{}}
 func monitors() []engine.Monitor {
 	return []engine.Monitor{
 		{Name: "replicas converge", Title: "Every replica applies a write with the same timestamp, and only a newer write replaces it", New: func() engine.Observer { return &convergenceMonitor{map[Write]pendingWrite{}} }},
-		{Name: "monotonic quorum reads", Title: "A QUORUM read never returns older data than an earlier QUORUM read", New: func() engine.Observer { return newQuorumMonitor(checkReads) },
+		{Name: "monotonic quorum reads", Title: "A read from a majority of replicas never returns older data than an earlier one", New: func() engine.Observer { return newQuorumMonitor(checkReads) },
 			Guaranteed: engine.Unless(func(p Params) string {
 				if p.ReadRepair == none {
 					return "read-repair=none"
 				}
 				return ""
 			})},
-		{Name: "quorum writes are read", Title: "A QUORUM read sees every earlier QUORUM write",
+		{Name: "quorum writes are read", Title: "A read from a majority of replicas sees every earlier write to a majority",
 			Counterpart: engine.Counterpart{Counter: "stale-reads",
 				OnlyCounter: "This covers only reads and writes at QUORUM or above with the same replication factor, in timestamp order. " +
 					"A delayed retry or a fast clock can give an older write the newer timestamp."},
@@ -70,7 +70,7 @@ func monitors() []engine.Monitor {
 			return &deleteMonitor{map[string]heldRow{}, map[readID]deletion{}}
 		}},
 		// It holds only if every replica is repaired within gc-grace, which no setting ensures.
-		{Name: "no zombies", Title: "Data deleted at QUORUM stays deleted after its tombstone expires",
+		{Name: "no zombies", Title: "Data deleted on a majority of replicas stays deleted after its tombstone expires",
 			Counterpart: engine.Counterpart{Counter: "stale-reads"},
 			New:         func() engine.Observer { return newQuorumMonitor(checkExpired) },
 			Guaranteed:  engine.Unless(func(p Params) string { return "gc-grace=" + p.GcGrace.String() })},

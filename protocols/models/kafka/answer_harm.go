@@ -119,9 +119,15 @@ func explainDuplicate(a *engine.Answer) {
 	send, _ := op.In.(Send)
 	records := say.Count(len(a.Duplicated), "record was", "records were")
 	twice := func(topic string) (first, last engine.Moment, ok bool) {
-		all := a.Past.Remembered(topic).From(a.Past.Called(op.ID))
-		first, last = all.First(recordOf(a, op.ID)), all.Last(recordOf(a, op.ID))
-		return first, last, first.Event != last.Event
+		// The audit counts equal sends together, so any of them may be the one.
+		for id := engine.OpID(1); !ok && int(id) <= a.History.Count(); id++ {
+			if other := a.History.Op(id); other.In == op.In && other.Client == op.Client {
+				all, own := a.Past.Remembered(topic).From(a.Past.Called(id)), recordOf(a, id)
+				first, last = all.First(own), all.Last(own)
+				ok = first.Event != last.Event
+			}
+		}
+		return first, last, ok
 	}
 	if first, last, ok := twice(leaderAppended); ok {
 		a.Conclude(engine.Broken, "Written twice", "% written more than once", records)

@@ -37,12 +37,17 @@ type jobs struct {
 	finished                  engine.Moments
 	shortest, longest, latest engine.Duration // of the finished ones
 	slowest                   engine.OpID
+	lost                      engine.Moment // the start of the last job that a crash of the master ended
 	running                   engine.Moment // the start of the job that the master is running, if any
 }
 
 func jobsOf(a *engine.Answer) (all jobs) {
 	for id := engine.OpID(1); int(id) <= a.History.Count(); id++ {
-		if op := a.History.Op(id); !op.Acknowledged() {
+		op := a.History.Op(id)
+		if (op.Unsure || cause.Abandoned(&a.Snapshot, op)) && !cause.Outage(a.Past.Actions().Before(a.Past.Called(id)), op.Client).Happened() {
+			all.lost = a.Past.Called(id)
+		}
+		if !op.Acknowledged() {
 			continue
 		}
 		all.finished = append(all.finished, a.Past.Returned(id))
@@ -76,7 +81,6 @@ func answer(a *engine.Answer) {
 	essential := a.Select(func(m engine.Member) bool { return m.Role != "worker" && (m.Down || m.Paused) })
 	workers := a.Select(func(m engine.Member) bool { return m.Role == "worker" && !callers.Apart(a, master, m.ID) })
 	slow := slices.DeleteFunc(slices.Clone(workers), func(id engine.NodeID) bool { return !a.Member(id).Slow })
-	lastJob := a.Past.Called(engine.OpID(a.History.Count()))
 	fault := cause.LastFault(a.Past)
 	overdue := fault.Happened() && all.running.Happened() && (lastFinish.Event < fault.Event || a.Since(all.running) > 3*all.shortest)
 	switch {
@@ -95,11 +99,6 @@ func answer(a *engine.Answer) {
 		a.Conclude(engine.Degraded, "No workers", "No job can finish, because the master can't reach any worker")
 		becauseLastTask(a)
 		a.Because(now, engine.At(master), "% has nobody to give a task to", master)
-	case !all.running.Happened() && lastJob.Event > lastFinish.Event && fault.Happened():
-		a.Conclude(engine.Degraded, "Job lost", "The master has restarted, but its job is gone")
-		a.Explain("It kept the job's progress only in memory, so the job has to be submitted again.")
-		a.Because(lastJob, "", "% starts a job", master)
-		a.Because(now, engine.At(master), "% has no job, so it gives out no tasks", master)
 	case all.running.Happened() && isStuck(a, workers):
 		a.Conclude(engine.Degraded, "Stuck", "The job has run for %, and no worker is making progress", a.Since(all.running))
 		a.Explain("A message was lost, and this model doesn't resend it. The master only reschedules the tasks of a worker that misses a ping.")
@@ -122,6 +121,8 @@ func answer(a *engine.Answer) {
 		a.Conclude(engine.Degraded, "Unfinished", "The job is still running after %", a.Since(all.running))
 		a.Explain("The master can reach % of its %.", len(workers), say.Count(len(a.OfRole("worker")), "worker", "workers"))
 		becauseUnfinished(a)
+	case all.lost.Happened():
+		explainLostJob(a, &all)
 	case lastFinish.Happened():
 		explainFinished(a, &all, len(slow) > 0)
 	case all.running.Happened():
@@ -162,15 +163,32 @@ func becauseUnfinished(a *engine.Answer) {
 	a.Because(a.Past.Present(), engine.At(engine.ID('m', 1)), "% left to complete", say.Count(j.Left[0]+j.Left[1], "task is", "tasks are"))
 }
 
+// explainLostJob covers a job that never finished, whatever became of later ones.
+func explainLostJob(a *engine.Answer, all *jobs) {
+	master := engine.ID('m', 1)
+	a.Conclude(engine.Degraded, "Job lost", "The master has restarted, but its job is gone")
+	a.Explain("It kept the job's progress only in memory, so the job has to be submitted again.")
+	a.Because(all.lost, "", "% starts a job", master)
+	if later := all.finished.From(all.lost); len(later) > 0 {
+		a.Explain("% finished since.", say.Count(len(later), "later job has", "later jobs have"))
+	}
+	a.Because(a.Past.Present(), engine.At(master), "% has no record of that job, so it never finishes", master)
+}
+
 // explainFinished covers jobs that finish. slow says that a worker is slow.
 func explainFinished(a *engine.Answer, all *jobs, slow bool) {
 	failures := a.Past.Remembered(memoFailed)
-	failure := failures.First(func(m engine.Moment) bool { return m.N > 0 })
-	redone := all.finished.From(failure).First(nil)
+	costs := func(m engine.Moment) bool { return m.N > 0 }
+	latest := failures.Before(all.finished.Last(nil)).Last(func(m engine.Moment) bool {
+		// Each job gives a dead worker another task, which is no new failure.
+		earlier := failures.Before(m).Last(func(x engine.Moment) bool { return cause.Subject(x) == cause.Subject(m) && costs(x) })
+		return costs(m) && a.Past.Heard(m.Node, cause.Subject(m), m).Event >= earlier.Event
+	})
+	failure, redone := failures.From(all.finished.Before(latest).Last(nil)).First(costs), all.finished.From(latest).First(nil)
 	slowestStart, slowestEnd := a.Past.Called(all.slowest), a.Past.Returned(all.slowest)
 	backup := a.Past.Remembered(memoBackup).From(slowestStart).Before(slowestEnd).First(nil)
 	switch {
-	case failure.Happened() && redone.Happened():
+	case latest.Happened():
 		explainRescheduling(a, failures.From(failure).Before(redone), redone)
 		a.Because(redone, "", "The last task completes, and the job finishes")
 		return
@@ -202,7 +220,7 @@ func explainRescheduling(a *engine.Answer, failures engine.Moments, finish engin
 		who = say.Count(len(workers), "worker", "workers")
 	}
 	a.Conclude(engine.Good, "Re-executed", "The master gave up on %, rescheduled % and finished the job", who, say.Count(tasks, "task", "tasks"))
-	if len(a.Past.Remembered(memoLostMaps).Before(finish)) > 0 {
+	if len(a.Past.Remembered(memoLostMaps).From(first).Before(finish)) > 0 {
 		a.Explain("A failed worker's completed map tasks run again too, because their output is on its local disk.")
 	} else {
 		a.Explain("Only unfinished tasks had to run again.")

@@ -11,7 +11,7 @@ import (
 func TestAnswers(t *testing.T) {
 	rec := stagetest.CheckOutcomes(t, &Protocol, []stagetest.Outcome{
 		{Settings: "backups=true", Incidents: "Slow down a worker", Verdict: engine.Good, Title: "the longest job took 7.31 s"},
-		{Incidents: "crash m1 + restart m1", Verdict: engine.Good, Title: "3 jobs finished"},
+		{Incidents: "crash m1 + restart m1", Verdict: engine.Degraded, Title: "its job is gone"},
 		{Incidents: "Slow down a worker", Verdict: engine.Degraded, Title: "w1, held up the whole job for 8.44 s"},
 		{Idle: 4 * engine.Second, Incidents: "Slow down a worker", Verdict: engine.Degraded, Title: "held up the whole job"},
 		{Incidents: "Kill a worker", Verdict: engine.Good, Title: "rescheduled 2 tasks"},

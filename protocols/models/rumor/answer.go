@@ -85,6 +85,19 @@ func explainHalfway(a *engine.Answer, infections engine.Moments) {
 	}
 }
 
+// undeliveredSites returns the sites that were sent the rumor before a moment, or asked for it, in a message that was never handled.
+func undeliveredSites(a *engine.Answer, until engine.Moment) map[engine.NodeID]bool {
+	sites := map[engine.NodeID]bool{}
+	unhandled := func(m engine.Moment) bool { return a.Past.Heard(m.Peer, m.Node, a.Past.Present()).N < m.Event }
+	for _, m := range slices.Concat(a.Past.Sent(Push{}).Before(until), a.Past.Sent(News{}).Before(until)) {
+		sites[m.Peer] = sites[m.Peer] || unhandled(m)
+	}
+	for _, m := range a.Past.Sent(Pull{}).Before(until) {
+		sites[m.Node] = sites[m.Node] || unhandled(m) && cause.Absence(&a.Snapshot, m.Peer) == ""
+	}
+	return sites
+}
+
 // explainUnreachable sets a label if most of the missed sites are out of the rumor's reach, and says how many.
 func explainUnreachable(a *engine.Answer, missed []engine.NodeID, label, verb string, isAway func(engine.NodeID) bool) {
 	origin, unreachable := a.Past.Remembered(memoInfected).First(nil).Node, 0
@@ -117,8 +130,9 @@ func concludeDiedOut(a *engine.Answer, missed []engine.NodeID, infections engine
 	}
 	crash := actions.From(last).Last(stopsSpreader)
 	if !crash.Happened() {
+		undelivered := undeliveredSites(a, last)
 		explainUnreachable(a, missed, "Sites unreachable", "couldn't", func(id engine.NodeID) bool {
-			return cause.Outage(actions.Before(last), id).Happened() || cause.Cut(actions.Before(last), infections.First(nil).Node, id).Happened()
+			return undelivered[id] || cause.Outage(actions.Before(last), id).Happened()
 		})
 	}
 	a.Explain("No site knows which others it has missed, so real systems also run anti-entropy.")
