@@ -30,7 +30,7 @@ type Card struct {
 
 	// Only [WithFix] sets these.
 	Fix    *Fix   `json:"fix,omitempty"`
-	Reruns string `json:"reruns,omitempty"` // what the fix leaves wrong, or that there is none
+	Reruns string `json:"reruns,omitempty"` // what supports the fix and what it leaves wrong, or that there is none
 }
 
 // A Counter is one figure of the scoreboard.

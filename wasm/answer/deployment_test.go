@@ -75,7 +75,7 @@ func TestARowThatTheModelCannotDecideHasNeitherVerdictNorFix(t *testing.T) {
 func TestAFixNamesPatronisSetting(t *testing.T) {
 	t.Parallel()
 	table := configuredTable(t, "replication", "loop_wait: 10")
-	if row := table.Rows[1]; table.Outcome != "failed" || row.Fix == nil || row.Fix.Label != "synchronous_mode=true" || row.Says != "" {
+	if row := table.Rows[1]; table.Outcome != "failed" || row.Fix == nil || row.Fix.Label != "synchronous_mode=true" || row.Says != "The fix held in all 12 reruns." {
 		t.Errorf("%s: %+v", table.Outcome, row)
 	}
 }

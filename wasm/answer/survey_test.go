@@ -74,7 +74,7 @@ func checkRow(t *testing.T, p *page, row answer.Row) {
 	}
 	fix := p.fix()
 	if row.Fix == nil {
-		if fix.Fix != nil && !strings.Contains(row.Says, "but not in all") {
+		if fix.Fix != nil {
 			t.Errorf("%s has no fix, but the page offers %s", row.Title, fix.Fix.Settings)
 		}
 		return

@@ -138,20 +138,20 @@ func TestACardBlamesOnlyWhatARerunConfirms(t *testing.T) {
 }
 
 func TestCardsNameTheRightCause(t *testing.T) {
-	const noFix = "Reruns with other settings found no fix."
+	const noFix, restores = "Reruns with other settings found no fix.", "The fix restores the guarantee."
 	for _, want := range []struct {
 		protocol, settings string
 		incident           int
 		caveat, fix, says  string
 	}{
-		{"security", "", 0, "can happen with `nonce=false`.", "nonce=true", ""},
-		{"security", "token=bound", 0, "can happen with `nonce=false`.", "nonce=true", ""},
+		{"security", "", 0, "can happen with `nonce=false`.", "nonce=true", restores},
+		{"security", "token=bound", 0, "can happen with `nonce=false`.", "nonce=true", restores},
 		{"generals", "", 0, "can happen with any number of messages.", "", noFix},
 		{"generals", "messages=6", 0, "can happen with any number of messages.", "", noFix},
 		{"security", "", 1, "`access token = bearer`.", "transport=mtls, access token = bound", "can still cause the original harm with `nonce=false`."},
 		{"rpc", "keys=none", 0, "`idempotency keys = none`.", "idempotency keys = disk", "That run is still degraded"},
-		{"broadcast", "", 1, "`algorithm=best-effort`.", "algorithm=uniform", ""},
-		{"broadcast", "", 2, "`algorithm=best-effort`.", "algorithm=fifo", ""},
+		{"broadcast", "", 1, "`algorithm=best-effort`.", "algorithm=uniform", "the old settings failed in 5 of 5."},
+		{"broadcast", "", 2, "`algorithm=best-effort`.", "algorithm=fifo", restores},
 		{"snapshot", "", 1, "can happen with the note command, which sends no markers.", "", ""},
 	} {
 		t.Run(want.protocol, func(t *testing.T) {

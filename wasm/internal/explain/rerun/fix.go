@@ -14,8 +14,7 @@ import (
 
 const (
 	setupCost = 250 // events that take as long as starting or examining a run
-	// searchEventsMax is the work after which a search tries no further candidate. It counts events, so that every machine finds the same
-	// fix.
+	// searchEventsMax is the work after which a search starts no further rerun. It counts events, so that every machine finds the same fix.
 	searchEventsMax = 2_000_000
 )
 
@@ -29,8 +28,10 @@ type Fix struct {
 	says     string // what its trial showed
 }
 
-// Guessed reports whether nothing but its rerun suggests the fix.
-func (f *Fix) Guessed() bool { return f.origin == fromChoices }
+func (f *Fix) includes(part *Fix) bool {
+	own := strings.Fields(f.Settings)
+	return !slices.ContainsFunc(strings.Fields(part.Settings), func(setting string) bool { return !slices.Contains(own, setting) })
+}
 
 // An origin says what suggests a fix.
 type origin uint8
@@ -42,8 +43,7 @@ const (
 	fromChoices                   // nothing does: it is one of a setting's choices
 )
 
-// A Search tries changes to a run's settings, one after another, until the same faults get a better verdict, and still do when they come
-// at other moments and with other seeds.
+// A Search tries changes to a run's settings, one after another, until one passes its trial.
 //
 // A fix must keep every fault, so that a smaller cluster can't escape a partition. It must be a setting of the real system, and not of
 // the simulator, apart from a declared order=fifo, and must still hold after another Settle. A setting's other choices are tried only
@@ -57,9 +57,11 @@ type Search struct {
 	bounds     scenario.Bounds
 	candidates []Fix // the first is being tried
 
-	trial *trial
-	tried bool // a rerun has run to its end, and no candidate was left out
-	spent int  // events
+	trial    trial     // of that candidate
+	controls []sample  // the unchanged settings at each wide shift so far, which all trials share
+	run      *examined // the rerun in progress, or nil between two
+	tried    bool      // a rerun has run to its end, and no candidate was left out
+	spent    int       // events
 }
 
 // NewSearch starts a search for a run whose end has these findings. If nothing is wrong there, only the engine's answer can
@@ -82,105 +84,34 @@ func NewSearch(o *Original, f *story.Findings, bounds scenario.Bounds) *Search {
 
 // Step continues the search for about a budget of events, and reports whether it has finished.
 func (s *Search) Step(budget int) bool {
-	for s.Found == nil && len(s.candidates) > 0 {
+	for len(s.candidates) > 0 {
 		if budget <= 0 {
 			return false
 		}
-		if s.trial == nil && s.spent > searchEventsMax {
+		if s.run == nil && s.spent > searchEventsMax {
 			s.candidates, s.tried = nil, false
 			break
 		}
 		had := budget
-		works, decided := s.try(&budget)
+		ruling := s.try(&budget)
 		s.spent += had - budget
-		if !decided {
-			continue
+		if ruling != undecided {
+			s.conclude(ruling)
 		}
-		if works {
-			s.Found = &s.candidates[0]
-			s.Found.says = s.describe()
-		}
-		s.candidates, s.trial = s.candidates[1:], nil
 	}
 	return true
 }
 
-// A trial tests one candidate: first in the reader's own run, and then at other moments.
-type trial struct {
-	run    *examined // the rerun in progress, or nil between two
-	stage  stage
-	first  *story.Findings // at the end of the reader's own run
-	shifts []shift         // still to try
-	needed bool            // the trouble has shown without the candidate at another moment too
-}
-
-// A stage says which rerun a trial is at.
-type stage uint8
-
-const (
-	ownRun  stage = iota // the same faults at the same times
-	runOn                // that run for a while longer, to show that the trouble was not just delayed
-	shifted              // the first of the shifts
-	control              // the same shift without the candidate
-)
-
-// try continues the trial of the first candidate.
-func (s *Search) try(budget *int) (works, decided bool) {
-	fix := &s.candidates[0]
-	if s.trial == nil {
-		s.trial = &trial{shifts: s.shiftsFor(fix)}
+// conclude ends the trial of the first candidate. After a fix that leaves other harm, the search goes on with the candidates that add
+// settings to it, as idempotence removes the duplicates that acks=all can cause.
+func (s *Search) conclude(r ruling) {
+	fix, rest := s.candidates[0], s.candidates[1:]
+	if r == accepted {
+		s.Found = &fix
+		fix.says = s.describe()
+		rest = slices.DeleteFunc(rest, func(other Fix) bool { return !s.trial.leavesHarm() || !other.includes(&fix) })
 	}
-	t := s.trial
-	if t.run == nil {
-		*budget -= setupCost
-		return false, s.start(fix) != nil
-	}
-	after := t.run.findings(budget)
-	if after == nil {
-		return false, false
-	}
-	switch t.stage {
-	case ownRun:
-		s.tried, t.first, t.stage = true, after, runOn
-		t.run.extend()
-		return false, !s.helps(after) || s.evades(fix, t.run.variation, after)
-	case runOn:
-		if !s.helps(after) {
-			return false, true
-		}
-		t.stage = shifted
-	case shifted:
-		keepsFaults := !t.run.skipped && !s.losesFault(t.run.variation)
-		if keepsFaults && s.relapses(after) {
-			return false, true
-		}
-		if keepsFaults && fix.Guessed() && !t.needed {
-			t.stage = control
-		} else {
-			t.shifts = t.shifts[1:]
-		}
-	case control:
-		t.needed, t.stage, t.shifts = s.relapses(after), shifted, t.shifts[1:]
-	}
-	t.run = nil
-	finished := len(t.shifts) == 0
-	return finished && (t.needed || !fix.Guessed()), finished
-}
-
-// start begins the rerun for the trial's stage.
-func (s *Search) start(fix *Fix) error {
-	t, original, settings := s.trial, s.original, fix.Settings
-	if t.stage != ownRun {
-		original = t.shifts[0].of(s.original, s.faults)
-	}
-	if t.stage == control {
-		settings = ""
-	}
-	v, err := begin(original, settings, s.bounds, true)
-	if err == nil {
-		t.run = &examined{variation: v}
-	}
-	return err
+	s.candidates, s.trial, s.run = rest, trial{}, nil
 }
 
 // helps reports whether a rerun is free of the original's trouble, and has a better verdict. After a good verdict, it must be good with
@@ -199,24 +130,31 @@ func (s *Search) softens(after *story.Findings) bool {
 	return s.candidates[0].answered && was != nil && left != nil && left.Kind > was.Kind
 }
 
-// relapses reports whether a rerun at another moment has the original's trouble, or worse. Another kind of outage is not held against a
-// fix, because the moment may be its cause.
-func (s *Search) relapses(after *story.Findings) bool {
-	if s.before.Harmed() {
-		return !s.harmless(after) || after.Verdict() >= s.before.Verdict() && after.Harmed() && !s.softens(after)
+// recurs reports whether a rerun has the original's own trouble. Harm of another kind doesn't count: it may be there either way.
+func (s *Search) recurs(f *story.Findings) bool {
+	switch worst := s.before.Worst(); {
+	case worst != nil:
+		return len(f.Harms[worst.Kind].Found) > 0
+	case s.before.Violated():
+		return f.Violated()
+	case s.before.Harmed():
+		return slices.ContainsFunc(f.Lapses, func(l sim.Lapse) bool { return l.Name == s.before.Lapses[0].Name })
 	}
-	return after.Verdict() == s.before.Verdict() && after.Label() == s.before.Label() || after.Verdict() == engine.Broken
+	return f.Verdict() == s.before.Verdict() && f.Label() == s.before.Label()
 }
 
-// losesFault reports whether a rerun has had to drop or weaken one of the original's faults or repairs. Cut links separate nothing once
-// the cluster has more nodes.
-func (s *Search) losesFault(v *variation) bool {
+// lostFaults returns the indexes of the original's faults and repairs that a rerun has had to drop or weaken. An action on one message
+// is dropped if the rerun has no such message, and cut links separate nothing once the cluster has more nodes.
+func (s *Search) lostFaults(v *variation) (lost []int) {
 	grown := len(v.added()) > 0
-	return slices.ContainsFunc(s.faults.Changes, func(c faults.Change) bool {
+	for i, c := range s.faults.Changes {
 		cutsSeveralLinks := c.Mark == nil && len(c.Lines) > 1 && strings.HasPrefix(c.Lines[0], "cut ")
 		dropped := slices.ContainsFunc(v.dropped, func(d Dropped) bool { return slices.Contains(c.Actions, d.action) })
-		return dropped || grown && cutsSeveralLinks
-	})
+		if dropped || grown && cutsSeveralLinks {
+			lost = append(lost, i)
+		}
+	}
+	return lost
 }
 
 // evades reports whether a rerun is harmless only because it avoids the test: it ends early, escapes a fault or a decision,
@@ -227,7 +165,7 @@ func (s *Search) evades(fix *Fix, v *variation, after *story.Findings) bool {
 		return true
 	case fix.origin == fromBug: // in a counterexample, withholding the acknowledgment may be the correct behavior
 		return false
-	case s.losesFault(v), s.before.Score.Acknowledged > 0 && after.Score.Acknowledged == 0:
+	case len(s.lostFaults(v)) > 0, s.before.Score.Acknowledged > 0 && after.Score.Acknowledged == 0:
 		return true
 	case fix.origin == fromDeclaration:
 		return false

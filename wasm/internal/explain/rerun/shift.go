@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
 	"quorumlab/wasm/internal/explain/faults"
 	"quorumlab/wasm/internal/explain/sandbox"
@@ -17,26 +18,23 @@ type shift struct {
 	seed  int
 }
 
-// shiftsFor returns the shifts at which a fix must help too: within one message's latency, within a few round trips, and in other phases
-// of the load. A guess gets more of them. Switching a bug off needs none.
-func (s *Search) shiftsFor(fix *Fix) (shifts []shift) {
-	if fix.origin == fromBug {
-		return nil
+// nearShifts is how many of the shifts stay within a few messages of the original's moments. They can refute a fix, but are no evidence
+// for it: any setting that moves the timing a little escapes a race at all of them.
+const nearShifts = 2
+
+// shiftAt returns shift i. The wide shifts, which follow the near ones, are spread over half of the time to settle. Their step is the
+// golden ratio, so that any number of them is spread evenly, and no periodic load stays in phase with them.
+func shiftAt(cluster *scenario.Cluster, i int) shift {
+	if i >= nearShifts {
+		const parts, golden = 100_000, 61_803
+		return shift{sandbox.Settle(cluster.Protocol) * engine.Duration((i-nearShifts+1)*golden%parts) / (2 * parts), i + 1}
 	}
-	cluster := &s.original.Script.Cluster
-	latency, settle := cluster.Options.Settings.Latency, sandbox.Settle(cluster.Protocol)
+	latency := cluster.Options.Settings.Latency
 	if latency.IsZero() {
 		latency = sim.DefaultSettings().Latency
 	}
 	hop := latency.Median()
-	delays := []engine.Duration{hop / 4, 3 * hop, settle / 7, settle / 3}
-	if fix.Guessed() {
-		delays = append(delays, hop, 7*hop, settle/11, settle*3/5)
-	}
-	for i, delay := range delays {
-		shifts = append(shifts, shift{delay, i + 1})
-	}
-	return shifts
+	return shift{[nearShifts]engine.Duration{hop / 4, 3 * hop}[i], i + 1}
 }
 
 // of returns a shifted copy of a run. Without a fault, it changes only the seed, at the last action.

@@ -4,13 +4,15 @@
 // there. A [Search] does that for one candidate [Fix] after another: first the injected bugs switched off, then the fixes that the
 // engine declares, and last the other choices of the sandbox's settings, which are guesses.
 //
-// One better run proves little, since any setting also changes the timing. So a candidate must help in the reader's own run, must
-// still help when that run goes on for longer, and must not relapse in shifted runs, whose faults come at other moments and with
-// other seeds. Switching a bug off needs no shifted runs, while for a guess the trouble must also show without it in one. A
-// candidate fails if it only evades the test, as by acknowledging nothing.
+// One better run proves little, since any setting also changes the timing. So a candidate must help in the reader's own run, also when
+// that goes on for longer, and must never relapse in shifted runs, whose faults come at other moments and with other seeds. It fails if
+// it only evades the test, as by acknowledging nothing. And it needs proof or evidence. Proof is that it switches the bugs off, or
+// restores the guarantee that was violated. Evidence is that the unchanged settings have the trouble in several of the shifted runs. A
+// setting that the violated guarantee names needs no evidence, while one that has no bearing on that guarantee is never a fix.
 //
-// For example, Kafka with acks=1 loses a record when its leader crashes. Its sandbox declares acks=all as a fix, so the search tries
-// that before any guess. If the same crash then loses nothing, and nor do the shifted ones, the end card offers it.
+// For example, Kafka with acks=1 and unclean elections loses a record when its leader crashes at the wrong moment. With commit=after
+// the crash may miss that moment, but durability is still waived because of acks=1. So the end card offers acks=all, which the
+// guarantee names, if the same crash then loses nothing, and nor do the shifted ones.
 package rerun
 
 import (
@@ -157,7 +159,9 @@ func (v *variation) act(budget *int) bool {
 			v.next++
 			continue
 		}
+		before := v.world.Count()
 		v.incident(o.Marks[i])
+		*budget -= int(v.world.Count() - before) // it may have waited for its phase
 		v.next += o.Marks[i].Count
 	}
 	return true

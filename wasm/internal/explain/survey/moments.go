@@ -61,7 +61,7 @@ func (s *Survey) matchIrregular() map[*engine.Incident]moment {
 		if err != nil {
 			continue
 		}
-		if t := s.start(s.script, extra); t != nil {
+		if t := s.start(extra); t != nil {
 			t.run(s.pace.ready)
 			if t.observe(s.pace.horizon, engine.Good); t.verdict == engine.Good && t.outage == 0 {
 				return s.match(t.world, extra)
@@ -134,7 +134,7 @@ func reach(trace *sim.Trace, o *sim.Op) int {
 // match returns, for each incident, the first exposure in a healthy run at which it would hit the exposed node first.
 func (s *Survey) match(healthy *sim.World, extra sim.Action) map[*engine.Incident]moment {
 	first := map[*engine.Incident]moment{}
-	t := s.start(s.script, extra)
+	t := s.start(extra)
 	for _, e := range s.exposures(healthy) {
 		if e.at < t.world.Now() {
 			continue

@@ -30,7 +30,7 @@ func (r *result) pendingRepairs() []*engine.Incident {
 
 // healthy runs the cluster without an incident, and chooses the moments for the incidents from that run.
 func (s *Survey) healthy() *result {
-	t := s.start(s.script, nil)
+	t := s.start(nil)
 	t.run(s.pace.ready)
 	s.endsEarly = t.world.Ending() != nil
 	t.take.Marks = []scenario.Mark{{Chapter: scenario.Chapter{Title: noIncident}, At: t.world.Position(), First: len(t.take.Actions)}}
@@ -44,7 +44,7 @@ func (s *Survey) healthy() *result {
 // shows how long the others need.
 func (s *Survey) examine(steps []step) *result {
 	moments := s.moments[steps[0].incident]
-	first := s.play(s.script, steps, moments[0])
+	first := s.play(steps, moments[0])
 	if first == nil {
 		return nil
 	}
@@ -52,23 +52,15 @@ func (s *Survey) examine(steps []step) *result {
 	steps[len(steps)-1].lasts = max(s.pace.settled, engine.Duration(first.at-first.struck))
 	r := &result{steps: steps}
 	r.count(first)
-	s.repeat(r, s.script, moments[1:], first.verdict)
-	return r
-}
-
-// repeat adds trials of a result's steps at more moments.
-func (s *Survey) repeat(r *result, script *scenario.Script, moments []moment, expected engine.Verdict) {
-	var struck []engine.Time
-	if r.worst != nil {
-		struck = append(struck, r.worst.struck)
-	}
-	for _, m := range moments {
-		if t := s.play(script, r.steps, m); t != nil && !slices.Contains(struck, t.struck) { // a phase can make two moments one
+	struck := []engine.Time{first.struck}
+	for _, m := range moments[1:] {
+		if t := s.play(steps, m); t != nil && !slices.Contains(struck, t.struck) { // a phase can make two moments one
 			struck = append(struck, t.struck)
-			t.observe(r.steps[len(r.steps)-1].lasts, expected)
+			t.observe(steps[len(steps)-1].lasts, first.verdict)
 			r.count(t)
 		}
 	}
+	return r
 }
 
 // count adds a trial. Of equally severe ones, the worst is the first, unless another took longer to recover.

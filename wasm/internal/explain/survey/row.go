@@ -176,36 +176,14 @@ func (s *Survey) concerns(because string) bool {
 	})
 }
 
-// fix searches for the row's fix, and tries it at every moment.
+// fix searches for the row's fix.
 func (s *Survey) fix(row *Row, r *result, src story.Source, f *story.Findings) {
 	original := &rerun.Original{Script: src.Script, Actions: src.Recording.Actions(), Marks: src.Marks, End: r.worst.at, Sandbox: true}
 	search := rerun.NewSearch(original, f, s.bounds)
 	for !search.Step(slice) {
 		s.spend(slice)
 	}
-	if row.Fix, row.Says = search.Found, search.Says(); row.Fix == nil || r.runs == 1 {
-		return
-	}
-	if r.worst.verdict == engine.Good { // no verdict is better, and the search has compared the labels at other moments
-		return
-	}
-	words, err := s.script.Cluster.ParseSettings(row.Fix.Settings)
-	if err != nil {
-		return
-	}
-	fixed, err := s.script.With(words)
-	if err != nil {
-		return
-	}
-	again := &result{steps: r.steps}
-	s.repeat(again, fixed, s.moments[r.steps[0].incident], r.worst.verdict-1)
-	switch {
-	case again.runs == 0 || again.worst.verdict < r.worst.verdict:
-	case row.Fix.Guessed():
-		row.Fix, row.Says = nil, "Reruns with other settings found no fix: `"+row.Fix.Label+"` helps in this run, but not in all."
-	default:
-		row.note("Even with the fix, in %d of %d runs: %s", again.alike, again.runs, phrase.Sentence(again.worst.title))
-	}
+	row.Fix, row.Says = search.Found, search.Says()
 }
 
 // noteRecoveries names the other faults from which the row's repair recovers.

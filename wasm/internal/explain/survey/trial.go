@@ -29,7 +29,6 @@ type step struct {
 // A trial is one run of some incidents.
 type trial struct {
 	survey *Survey
-	script *scenario.Script
 	world  *sim.World
 	meter  effort.Meter
 	take   scenario.Take // Until is where the outcome has played out
@@ -62,14 +61,14 @@ func (l *look) severity() int {
 	return int(l.verdict)
 }
 
-// start begins a trial of a script, with the sandbox's workload and any extra load. It returns nil if those do not apply.
-func (s *Survey) start(script *scenario.Script, extra sim.Action) *trial {
-	w, err := rerun.NewWorld(script, true)
+// start begins a trial with the sandbox's workload and any extra load. It returns nil if those do not apply.
+func (s *Survey) start(extra sim.Action) *trial {
+	w, err := rerun.NewWorld(s.script, true)
 	if err != nil {
 		return nil
 	}
 	s.spend(lookCost)
-	t := &trial{survey: s, script: script, world: w, take: scenario.Take{Name: scenario.Main}, struck: s.pace.ready, extra: extra != nil}
+	t := &trial{survey: s, world: w, take: scenario.Take{Name: scenario.Main}, struck: s.pace.ready, extra: extra != nil}
 	for _, a := range s.opening {
 		if w.RunTo(a.At); t.apply(a.Action) != nil && w.Ending() == nil {
 			return nil
@@ -115,7 +114,7 @@ func (t *trial) strike(in *engine.Incident) bool {
 		}
 		t.survey.spend(1)
 	}
-	actions, chapter, err := t.script.ResolveIncident(w, in)
+	actions, chapter, err := t.survey.script.ResolveIncident(w, in)
 	if err != nil || w.Ending() != nil {
 		return false
 	}
@@ -134,8 +133,8 @@ func (t *trial) strike(in *engine.Incident) bool {
 }
 
 // play runs some steps from a moment on, up to the last incident. It returns nil if one of them does not apply.
-func (s *Survey) play(script *scenario.Script, steps []step, m moment) *trial {
-	t := s.start(script, m.extra)
+func (s *Survey) play(steps []step, m moment) *trial {
+	t := s.start(m.extra)
 	if t == nil {
 		return nil
 	}
