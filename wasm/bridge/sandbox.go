@@ -52,7 +52,7 @@ func (s *session) Sandbox(r *schema.Request) (*schema.SandboxState, error) {
 	open := w.Ending() == nil && (s.mirror == nil || s.plays()) && s.challenge == nil
 	snapshot, applies := w.Snapshot(nil), make([]bool, len(box.Incidents))
 	for i, in := range box.Incidents {
-		applies[i] = open && len(in.Lines(snapshot)) > 0 && (in.When == nil || len(scenario.IncidentLines(atPhase(w, &in), &in)) > 0)
+		applies[i] = open && len(in.Lines(snapshot)) > 0 && s.wouldApply(w, &in)
 	}
 	for i := range box.Incidents {
 		if open && !applies[i] { // this seeks, which invalidates the snapshot
@@ -95,7 +95,12 @@ func (s *session) Incident(r *schema.Request) (*schema.IncidentResponse, error) 
 		return nil, err
 	}
 	pressed := w.Count()
-	w = atPhase(w, &incidents[i])
+	if incidents[i].When != nil {
+		if c := w.Checkpoint(); c != nil {
+			w = c
+			sandbox.Await(w, &incidents[i])
+		}
+	}
 	actions, chapter, err := s.script.ResolveIncident(w, &incidents[i])
 	if err != nil {
 		return nil, err
@@ -133,17 +138,15 @@ func (s *session) Incident(r *schema.Request) (*schema.IncidentResponse, error) 
 	return &schema.IncidentResponse{Run: run}, nil
 }
 
-// atPhase returns the world in which an incident that is pressed in w happens: w itself, or a copy that has run on to the incident's phase.
-func atPhase(w *sim.World, in *engine.Incident) *sim.World {
-	if in.When == nil {
-		return w
-	}
+// wouldApply reports whether an incident that is pressed in w would get to its phase, and none of its actions be refused.
+func (s *session) wouldApply(w *sim.World, in *engine.Incident) bool {
 	c := w.Checkpoint()
 	if c == nil {
-		return w
+		return len(scenario.IncidentLines(w, in)) > 0
 	}
 	sandbox.Await(c, in)
-	return c
+	actions, _, err := s.script.ResolveIncident(c, in)
+	return err == nil && s.tryIn(c, c.Now(), actions) == nil
 }
 
 // truncate sets a branch's chapter lines and milestones to those of another that its recording still covers.

@@ -288,6 +288,11 @@ func (s *session) try(k sim.EventID, t engine.Time, actions []sim.Action) error 
 		}
 	}
 	s.onward(c, c.StepTo)
+	return s.tryIn(c, max(t, s.rec.PositionOf(k).At), actions)
+}
+
+// tryIn does actions in a copy of a world, at t, until one is refused.
+func (s *session) tryIn(c *sim.World, t engine.Time, actions []sim.Action) error {
 	if len(actions) == 1 { // an incident's repairs may include one that isn't needed
 		if err := c.Pointless(actions[0]); err != nil {
 			return err
@@ -297,7 +302,7 @@ func (s *session) try(k sim.EventID, t engine.Time, actions []sim.Action) error 
 		if i > 0 && c.Ending() != nil {
 			break
 		}
-		if err := s.allows(c, max(t, s.rec.PositionOf(k).At), a); err != nil {
+		if err := s.allows(c, t, a); err != nil {
 			return err
 		}
 		if err := c.Apply(a); err != nil {

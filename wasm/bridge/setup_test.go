@@ -139,7 +139,7 @@ func TestAnIncidentThatIsEnabledAfterAFaultApplies(t *testing.T) {
 		p.play(box.Scenario)
 		nodes := p.frame(0).Nodes
 		for n, in := range box.Incidents {
-			if in.When == nil && !*every {
+			if in.When == nil && protocol.Name != "ring" && !*every { // one of the ring's can name a node that is down
 				continue
 			}
 			for _, node := range nodes[:min(len(nodes), 6)] {

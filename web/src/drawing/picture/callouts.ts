@@ -109,7 +109,7 @@ export class Callouts {
     const dimmed = placed.some((p) => p.lit);
     this.root.replaceChildren(...outlines, ...placed.flatMap((p) => leader(p, p.circle)), ...placed.map(({ label, at, lit, x, y, shift = 0 }) => {
       const g = make("g", `callout${lit ? " is-lit" : dimmed ? " is-dim" : ""}`, { "transform": `translate(${r1(x + shift)} ${r1(y)})`, "data-at": at });
-      g.append(make("circle", "", { r: lit ? radius + 1 : radius }), Object.assign(make("text", "t-s t-b", { "y": 4, "text-anchor": "middle" }), { textContent: label }));
+      g.append(make("circle", "", { r: lit ? radius + 1 : radius }), Object.assign(make("text", `${label.length > 1 ? "t-xs" : "t-s"} t-b`, { "y": 4, "text-anchor": "middle" }), { textContent: label }));
       return g;
     }));
   }
