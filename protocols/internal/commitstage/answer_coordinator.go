@@ -15,7 +15,7 @@ func (r *run) explainWithoutCoordinator(a *engine.Answer) {
 			return settles(m) && r.informant(m) != n1 && r.Past.Heard(m.Node, n1, engine.Moment{Event: m.Event + 1}).Event != m.Event
 		})
 	}
-	if decided := r.newest(func(t *tx) bool { return unaided(t).Happened() && len(r.voters(t)) > 0 }); decided != nil {
+	if decided := r.newest(func(t *tx) bool { return len(r.releasedUnaided(t, gone)) > 0 }); decided != nil {
 		r.explainTermination(a, decided, unaided(decided), gone)
 		return
 	}
@@ -41,6 +41,16 @@ func (r *run) explainWithoutCoordinator(a *engine.Answer) {
 	r.mentionStopped(a, r.focus)
 	r.mentionAbsent(a, r.focus)
 	a.Because(r.Past.Present(), engine.At(n1), "% %, and no other node can take its place", n1, state).Citing(r.claimApart(r.needed()...)...)
+}
+
+// releasedUnaided returns the participants whose doubt about a transaction has ended since a moment, without a word from the coordinator.
+func (r *run) releasedUnaided(t *tx, since engine.Moment) []engine.NodeID {
+	waits := r.waits(r.written(t))
+	return only(t.participants(), func(id engine.NodeID) bool {
+		return slices.ContainsFunc(waits, func(w wait) bool {
+			return w.ended.Node == id && settles(w.ended) && w.ended.Event > since.Event && r.informant(w.ended) != bank.CoordinatorID()
+		})
+	})
 }
 
 // coordinatorState says why no participant can exchange messages with the coordinator.
@@ -82,11 +92,12 @@ func (r *run) mentionAbsent(a *engine.Answer, t *tx) {
 // explainTermination is for a transaction whose outcome a participant reached, in a step, while the coordinator was gone.
 func (r *run) explainTermination(a *engine.Answer, t *tx, step, gone engine.Moment) {
 	n1, how := bank.CoordinatorID(), r.decision(step)
-	settlers := r.settlers(t)
-	deciders := either(len(settlers) == len(t.participants()), "The participants", "The running participants")
-	partly := r.written(t).First(func(m engine.Moment) bool { return settles(m) && r.informant(m) == n1 }).Happened()
-	if partly || len(settlers) < len(t.participants()) && !slices.Equal(settlers, only(t.participants(), r.runs)) {
-		deciders = who(only(settlers, func(id engine.NodeID) bool { return r.informant(r.written(t).Last(at(id))) != n1 }))
+	released := r.releasedUnaided(t, gone)
+	deciders, their := who(released), either(len(released) == 1, "its", "their")
+	if len(released) > 1 && len(released) == len(t.participants()) {
+		deciders = "The participants"
+	} else if len(released) > 1 && slices.Equal(released, only(t.participants(), r.runs)) {
+		deciders = "The running participants"
 	}
 	switch {
 	case how.N == guessed:
@@ -97,8 +108,8 @@ func (r *run) explainTermination(a *engine.Answer, t *tx, step, gone engine.Mome
 			Citing(claimStep(t, step))
 		a.Explain("A participant that knows the outcome can pass it on. % kept accounts locked for up to %.", t.name, r.heldFor(t))
 	default:
-		a.Conclude(engine.Good, "Not blocked", "% % % without % and released % locks", deciders, r.outcome(t), t.name, n1,
-			either(deciders == step.Node.String(), "its", "their")).Citing(r.claimFinished(t)...)
+		a.Conclude(engine.Good, "Not blocked", "% % % without % and released % locks", deciders, r.outcome(t), t.name, n1, their).
+			Citing(r.claimFinished(t)...)
 		if held := r.heldFor(t); held > 0 {
 			a.Explain("% kept accounts locked for up to %.", t.name, held)
 		}
@@ -113,7 +124,7 @@ func (r *run) explainTermination(a *engine.Answer, t *tx, step, gone engine.Mome
 		a.Explain("New transfers still need %, which %.", n1, state).Citing(r.claimApart(r.needed()...)...)
 		r.mentionAbsent(a, t)
 	}
-	r.becauseVoted(a, t, r.voters(t))
+	r.becauseVoted(a, t, r.votersBefore(t, step))
 	if r.protocol == ThreePhase && !r.written(t).First(wrote(bank.Committing, n1)).Happened() {
 		sent := r.written(t).First(wrote(bank.Readying, n1)).Happened()
 		r.becauseCrashed(a, t, either(sent, "sends PreCommit, and crashes before it commits", "crashes before it sends PreCommit, so it cannot have committed"))

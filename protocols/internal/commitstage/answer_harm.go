@@ -13,8 +13,8 @@ const committedTwice = "Committed twice"
 // explainHarm reports whether data is lost or wrong. It leaves rare kinds of harm to the page's general words.
 func (r *run) explainHarm(a *engine.Answer) bool {
 	_, drift, _ := r.totals(false)
-	wiped := only(r.participants, func(id engine.NodeID) bool {
-		return r.Past.Remembered("record").Before(r.lastAction("lose", id)).First(wrote(bank.Preparing, id)).Happened()
+	wiped := only(r.needed(), func(id engine.NodeID) bool {
+		return r.Past.Remembered("record").Before(r.Past.Actions().Last(erases(id))).First(wrote(bank.Preparing, id)).Happened()
 	})
 	forgotten := r.newest(func(t *tx) bool { return r.forgottenCommit(t).Happened() && len(r.having(t, bank.Aborting)) > 0 })
 	switch first, again := r.repeated(); {
@@ -87,12 +87,18 @@ func (r *run) explainLostDisk(a *engine.Answer, wiped []engine.NodeID, drift int
 		r.concludeDrift(a, drift)
 		a.Label = "Wrong balances" // whether money is lost or created depends only on the moment
 	} else {
-		a.Conclude(engine.Broken, "Data lost", "% no record of transfers that had committed", subject(wiped, "has", "have")).
+		a.Conclude(engine.Broken, "Data lost", "The accounts of % are gone, with transfers that had committed", who(wiped)).
 			Citing(engine.Claim{Kind: engine.ClaimsCommitted, Op: a.Lost[0].Op, At: r.Past.Present()})
 	}
-	a.Explain("% lost %. Atomic commit makes the participants agree, but it does not replicate their accounts.",
-		who(wiped), either(len(wiped) == 1, "its disk", "their disks"))
-	lost := r.lastAction("lose", id)
+	removed := only(wiped, func(id engine.NodeID) bool { return r.Member(id).ID == 0 })
+	if erased := only(wiped, func(id engine.NodeID) bool { return !slices.Contains(removed, id) }); len(erased) > 0 {
+		a.Explain("% lost %.", who(erased), either(len(erased) == 1, "its disk", "their disks"))
+	}
+	if len(removed) > 0 {
+		a.Explain("% been removed.", subject(removed, "has", "have"))
+	}
+	a.Explain("Atomic commit makes the participants agree, but it does not replicate their accounts.")
+	lost := r.Past.Actions().Last(erases(id))
 	commit := func(t *tx) engine.Moment { return r.written(t).Before(lost).Last(wrote(bank.Committing, id)) }
 	if t := r.newest(func(t *tx) bool { return commit(t).Happened() }); t != nil {
 		a.Because(commit(t), "", "% commits %, and has the only copy of its new balance", id, t.name).Citing(claimStep(t, commit(t)))

@@ -1,6 +1,7 @@
 package commitstage
 
 import (
+	"cmp"
 	"slices"
 
 	"quorumlab/protocols/engine"
@@ -163,7 +164,8 @@ func (r *run) becauseAsked(a *engine.Answer, t *tx, waiting []engine.NodeID, ter
 		a.Because(all, engine.At(waiting[len(waiting)/2]), "% ask each other for the outcome, but % in doubt",
 			who(waiting), either(len(waiting) == 2, "both are", "all are")).Citing(unaware...)
 	} else {
-		a.Because(inquiry, "", "% asks for the outcome, but does not learn it", inquiry.Node).Citing(unaware...)
+		askers := only(waiting, func(id engine.NodeID) bool { return len(r.inquiries(t, id)) > 0 })
+		a.Because(inquiry, "", "% for the outcome, but % not learn it", subject(askers, "asks", "ask"), either(len(askers) == 1, "does", "do")).Citing(unaware...)
 	}
 	switch {
 	case !inquiry.Happened():
@@ -195,9 +197,12 @@ func (r *run) explainAbsence(a *engine.Answer, absent []engine.NodeID) {
 	for _, other := range absent[:min(len(absent), 3)] {
 		r.explainApart(a, other)
 	}
-	missed := r.firstMissed(id)
+	first, missed := r.missed(id)
+	if first != nil && !r.runs(id) && r.aborted(first).Event < r.Past.Actions().Last(at(id)).Event {
+		missed = first // its votes were missing before it stopped
+	}
 	if t := r.newest(func(t *tx) bool { return r.doubt(id, t) != nil }); t != nil && !r.runs(id) {
-		if missed == nil || r.newest(func(o *tx) bool { return o.begun.Event > t.begun.Event && o.begun.Event < missed.begun.Event }) == nil {
+		if missed == nil || r.newest(func(o *tx) bool { return o.begun.Event > t.begun.Event && o.begun.Event < first.begun.Event }) == nil {
 			a.Because(r.doubtBegan(id, t), r.atLog(id, t), "% logs a prepared record for % and votes yes", id, t.name)
 		}
 		if outcome := r.outcome(t); outcome != "" {
@@ -214,23 +219,19 @@ func (r *run) explainAbsence(a *engine.Answer, absent []engine.NodeID) {
 	a.Because(r.Past.Present(), engine.At(id), "% cannot get a vote from %", n1, anyOf(absent)).Citing(r.claimApart(absent...)...)
 }
 
-// firstMissed returns the transaction since which all that need a participant have timed out for lack of the same votes, or nil. A
-// request that had to be retried shows another disturbance, so the series begins no earlier than that.
-func (r *run) firstMissed(id engine.NodeID) (first *tx) {
+// missed returns the first and the last of the latest transactions that have all timed out without a participant's vote, or nil.
+func (r *run) missed(id engine.NodeID) (first, last *tx) {
 	for i := len(r.txs) - 1; i >= max(0, len(r.txs)-recent); i-- {
 		t := &r.txs[i]
-		if first == nil && !r.decided(t).Happened() || !slices.Contains(t.participants(), id) {
+		if !r.decided(t).Happened() || !slices.Contains(t.participants(), id) {
 			continue
 		}
-		if late := r.lateVoters(t); !r.timedOut(t) || !slices.Contains(late, id) || first != nil && !slices.Equal(late, r.lateVoters(first)) {
+		if !r.timedOut(t) || !slices.Contains(r.lateVoters(t), id) {
 			break
 		}
-		first = t
-		if op := r.request(t); op != 0 && len(r.callOf(r.History.Op(op)).sends) > 1 {
-			break
-		}
+		first, last = t, cmp.Or(last, t)
 	}
-	return first
+	return first, last
 }
 
 // explainAborts is for transactions that abort one after another, although every node is within reach.

@@ -44,13 +44,21 @@ func (r *run) explainRecovery(a *engine.Answer) bool {
 	return true
 }
 
-// timedOutAround returns the transactions that timed out in an unbroken series before and after one, oldest first.
+// timedOutAround returns the transactions in an unbroken series before and after one that timed out for lack of the same participant,
+// oldest first. That is one whose vote it missed, or else the one that was in doubt longest.
 func (r *run) timedOutAround(t *tx) (others []*tx) {
+	absent := []engine.NodeID{longest(r.waits(r.written(t))).voted.Node}
+	if r.timedOut(t) {
+		absent = r.lateVoters(t)
+	}
+	alike := func(o *tx) bool {
+		return r.timedOut(o) && slices.ContainsFunc(r.lateVoters(o), func(id engine.NodeID) bool { return slices.Contains(absent, id) })
+	}
 	at := slices.IndexFunc(r.txs, func(o tx) bool { return o.id == t.id })
-	for i := at - 1; i >= max(0, at-recent) && r.timedOut(&r.txs[i]); i-- {
+	for i := at - 1; i >= max(0, at-recent) && r.timedOut(t) && alike(&r.txs[i]); i-- {
 		others = slices.Insert(others, 0, &r.txs[i])
 	}
-	for i := at + 1; i < len(r.txs) && r.timedOut(&r.txs[i]); i++ {
+	for i := at + 1; i < len(r.txs) && alike(&r.txs[i]); i++ {
 		others = append(others, &r.txs[i])
 	}
 	return others
@@ -110,7 +118,7 @@ func (r *run) explainTerminated(a *engine.Answer, t *tx) {
 	a.Conclude(engine.Good, "Terminated", "% % % without %, as the backup coordinator", step.Node, r.outcome(t), t.name, bank.CoordinatorID()).
 		Citing(claimStep(t, step))
 	r.explainLocked(a, t)
-	r.becauseVoted(a, t, r.voters(t))
+	r.becauseVoted(a, t, r.votersBefore(t, step))
 	r.becauseDecided(a, t, step)
 	r.becauseResumed(a, t)
 }

@@ -20,13 +20,13 @@ func (r *run) count(a *engine.Answer) {
 			stuck = stuck || r.isStuck(id, r.tx(d.ID))
 		}
 	}
-	committed, requested, held := r.committed(), r.requested(), longest(r.waits(r.Past.Remembered("record"))).length()
+	committed, requested, held := r.committed(), r.requested(), longest(r.waits(r.Past.Remembered("record")))
 	a.Count("In doubt", "%", doubters).Noting("of % %", len(r.participants), either(len(r.participants) == 1, "participant", "participants")).
 		When(stuck, engine.Degraded)
-	if stuck || r.Since(voted) > held {
+	if stuck || r.Since(voted) > held.length() {
 		a.CountSince("Time in doubt", voted).Noting("and counting").When(stuck, engine.Degraded)
 	} else {
-		a.Count("Time in doubt", "%", held).Noting("at most")
+		a.Count("Time in doubt", "%", held.length()).Noting("at most%", r.attribution(held))
 	}
 	a.Count("Locks held", "%", r.locks(nil)).When(stuck, engine.Degraded)
 	transactions := engine.Sprint("% %", requested, either(requested == 1, "transaction", "transactions"))
@@ -41,6 +41,17 @@ func (r *run) count(a *engine.Answer) {
 		a.Count("Committed", "%", committed).Noting("of %", transactions).When(a.Verdict == engine.Degraded && !stuck, engine.Degraded)
 	}
 	r.countMoney(a)
+}
+
+// attribution names the transaction of a wait that was out of the ordinary. The card may be about another one.
+func (r *run) attribution(w wait) string {
+	var id bank.ID
+	if id.ParseLiteral(w.voted.Text) == nil {
+		if t := r.tx(id); t != nil && (r.wasHeldUp(t) || r.learnedLate(t)) {
+			return ", for " + t.name
+		}
+	}
+	return ""
 }
 
 // locks returns the number of accounts that are locked by the doubts that match, even at crashed participants. A nil match accepts any.

@@ -22,9 +22,9 @@ func (r *run) runs(id engine.NodeID) bool { return r.Links.Passes(id, id) }
 // isApart reports whether a node and the coordinator cannot exchange messages.
 func (r *run) isApart(id engine.NodeID) bool { return !r.Connected(bank.CoordinatorID(), id) }
 
-// needed returns the participants whose accounts a transaction has touched.
+// needed returns the participants whose accounts a transaction has touched, even if they have been removed since.
 func (r *run) needed() []engine.NodeID {
-	return only(r.participants, func(id engine.NodeID) bool {
+	return only(r.IDs, func(id engine.NodeID) bool {
 		return slices.ContainsFunc(r.touched, func(a bank.Account) bool { return a.Node == id })
 	})
 }
@@ -92,6 +92,10 @@ func (r *run) veto(t *tx) engine.NodeID {
 // voters returns the participants that have voted yes on a transaction.
 func (r *run) voters(t *tx) []engine.NodeID {
 	return only(t.participants(), func(id engine.NodeID) bool { return r.doubtBegan(id, t).Happened() })
+}
+
+func (r *run) votersBefore(t *tx, step engine.Moment) []engine.NodeID {
+	return only(r.voters(t), func(id engine.NodeID) bool { return r.doubtBegan(id, t).Event < step.Event })
 }
 
 // lateVoters returns the participants whose votes the coordinator did not have when it aborted a transaction.

@@ -50,12 +50,14 @@ func (t teller) explainChoice(won *ballot, stalled *request, idle bool) {
 // explainUncontested describes a value that was the only one proposed.
 func (t teller) explainUncontested(won *ballot, idle bool) {
 	a, value, chosen := t.a, short(won.value), t.claimChosen(won.value)
+	before := t.started.Before(won.prepared).Last(func(m engine.Moment) bool { return m.Node == won.proposer })
+	failed := t.last(func(b *ballot) bool { return before.Happened() && b.prepared.Event == before.Event })
 	if len(t.knowing()) == 0 && idle {
 		a.Conclude(engine.Good, "Chosen, not known", "The value % stays chosen, although no running server knows it", value).Citing(chosen)
 	} else {
 		a.Conclude(engine.Good, "Chosen", "The value % is chosen: % of % accepted it in ballot %", value, len(won.accepted), t.acceptors, won.number).
 			Citing(chosen)
-		if won.prepared.Event != t.started[0].Event {
+		if failed != nil {
 			a.Label = "Chosen on retry"
 		}
 	}
@@ -66,6 +68,10 @@ func (t teller) explainUncontested(won *ballot, idle bool) {
 	a.Explain("Every majority includes an acceptor that has % on disk, so any later proposer must adopt it.", value)
 	t.becausePrepared(won)
 	t.becauseProposed(won)
+	if failed != nil {
+		t.becausePrepared(failed)
+		return
+	}
 	learned := t.learned.Last(func(m engine.Moment) bool {
 		b := t.lastOf(m.Node)
 		return b != nil && b.number > won.number && b.prepared.Event < m.Event && slices.Contains(t.knowing(), m.Node)

@@ -20,7 +20,6 @@ func sandbox() *engine.Sandbox {
 		Question: "Two proposers compete. Which value wins?",
 		Scenario: "cluster paxos server=5 learn=proposer latency=400ms..600ms patience=3s..4s backoff=1s..4s seed=1\n" +
 			"command n1 propose value=foo\n",
-		Probe: "propose value=probe",
 		Settings: []engine.Setting{
 			{Param: "server", Name: "acceptors", Choices: []string{"3", "4", "5", "7"}},
 			{Param: "learn", Name: "learners", Choices: []string{learnProposer, learnAll}},

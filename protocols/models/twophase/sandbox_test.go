@@ -55,7 +55,7 @@ func TestAnswers(t *testing.T) {
 func TestARemovedParticipantLeavesTheTotalUnknown(t *testing.T) {
 	rec := stagetest.Sandbox(t, &Protocol, "")
 	stagetest.Press(t, rec, engine.Incident{Lines: func(*engine.Snapshot) []string { return []string{"remove n4"} }}, 3*engine.Second)
-	if a := stagetest.Answer(rec); len(a.Lost) != 1 || a.Title != "" || a.Counters[4].Value != "–" { // the page describes the lost write
+	if a := stagetest.Answer(rec); len(a.Lost) != 1 || !strings.HasPrefix(a.Title, "The accounts of n4 are gone") || a.Counters[4].Value != "–" {
 		t.Errorf("got %q, %d lost, and a total of %s", a.Title, len(a.Lost), a.Counters[4].Value)
 	}
 }
