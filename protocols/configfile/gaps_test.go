@@ -139,3 +139,14 @@ func TestDeepNestingIsRefusedAsSuch(t *testing.T) {
 		}
 	}
 }
+
+func TestASingleCombinedNodeCannotBeCutOffFromItsController(t *testing.T) {
+	const (
+		node = "services:\n  kafka:\n    image: apache/kafka:4.0.0\n    environment:\n      KAFKA_NODE_ID: 1\n      KAFKA_PROCESS_ROLES: "
+		gap  = "Isolate the leader: The only broker is also the controller"
+	)
+	expectReadings(t, "kafka", []formatCase{
+		{node + "broker,controller", "broker=1", gap},
+		{node + "broker", "broker=1", "~" + gap},
+	})
+}

@@ -42,7 +42,7 @@ func answer(a *engine.Answer) {
 		a.Conclude(engine.Broken, "Posts lost", "% on no server any more", say.Count(len(a.Lost), "acknowledged post is", "acknowledged posts are"))
 		a.Explain("Servers keep posts only in memory.")
 		a.Because(written, "", "%'s post is acknowledged", written.Node)
-		a.Because(now, engine.At(written.Node), "Every server that had the post has crashed since")
+		a.Because(now, engine.At(written.Node), "Every server that had the post has since crashed or been removed")
 	case len(a.Violations) > 0:
 		a.Conclude(engine.Broken, "Same timestamp", "A post has the same timestamp as one that led to it")
 		a.Explain("Only a tie-break keeps the two in order.")
