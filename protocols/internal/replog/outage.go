@@ -15,6 +15,8 @@ func (s *situation) explainOutage() {
 		s.Conclude(engine.Degraded, "Unavailable", "No server is running")
 		if slices.ContainsFunc(s.servers, func(x *server) bool { return s.runs(x.ID) }) {
 			s.Conclude(engine.Degraded, "Unavailable", "No server that belongs to the cluster is running")
+		} else if slices.ContainsFunc(s.servers, func(x *server) bool { return !x.Down && !x.Paused }) {
+			s.Conclude(engine.Degraded, "Unavailable", "No server is running, except by hand")
 		}
 		s.Explain("The cluster can't % until a majority is back.", s.Commit)
 		s.becauseWaiting()
