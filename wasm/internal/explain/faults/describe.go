@@ -17,7 +17,7 @@ func Describe(changes []*Change) string {
 		case c.Mark != nil:
 			clauses = append(clauses, c.incidentClause())
 		case c.Command != nil:
-			clauses, lines = append(append(clauses, allClauses(lines)...), commandClause(c.Command)), nil
+			clauses, lines = append(append(clauses, allClauses(lines)...), c.commandClause()), nil
 		case c.byHand && len(c.Lines) > 1:
 			clauses = append(clauses, "Messages and timers are handled one by one, in a chosen order")
 		case c.repairedAt > 0 && verbOf(c.Lines[0]) == "pause": // it did not last as long as its line says
@@ -44,13 +44,17 @@ func allClauses(lines []string) []string {
 	return clauses
 }
 
-// commandClause describes a command or a load.
-func commandClause(a sim.Action) string {
-	to, command := commandOf(a)
-	if _, load := a.(sim.Load); load {
-		return to.String() + " begins to repeat " + phrase.Brief(command)
+// commandClause describes a command or a load. An operator's command is quoted, since its name can read like a fault: "n2 fails".
+func (c *Change) commandClause() string {
+	to, command := commandOf(c.Command)
+	_, repeats := c.Command.(sim.Load)
+	switch {
+	case repeats:
+		return to.String() + " begins to repeat “" + engine.Plain(engine.Print(command)) + "”"
+	case c.Request:
+		return phrase.Command(to, command)
 	}
-	return phrase.Command(to, command)
+	return to.String() + " gets the command “" + engine.Plain(engine.Print(command)) + "”"
 }
 
 // steeringClause describes an action that begins no chapter.

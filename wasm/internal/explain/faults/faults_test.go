@@ -36,7 +36,7 @@ func TestActionsAreGroupedAndDescribed(t *testing.T) {
 		"cut n1 n2 both=true; cut n1 n3 both=true; run 1s; heal":      "The network splits: n1 cannot reach n2 and n3 | repair: The network heals",
 		"partition n1 | n2 n3; run 1s; heal n1 n2":                    "The network splits: n1 cannot reach n2 and n3 | repair: The link between n1 and n2 heals",
 		"pause n1 for=2s; run 1s; resume n1":                          "n1 pauses | repair: n1 resumes",
-		"pause n1 for=2s; command n2 campaign":                        "n1 pauses for 2 s | n2 campaigns",
+		"pause n1 for=2s; command n2 campaign":                        "n1 pauses for 2 s | n2 gets the command “campaign”",
 		"slow n1 speed=10%; run 1s; slow n1 speed=100%":               "n1 runs at 10% of its speed | repair: n1 is back to full speed",
 		"hold from=n1; drop held from=n1; release from=n1":            "Held messages are dropped",
 		"hold from=n1; run 1s; release from=n1":                       "Messages from n1 are held back | repair: Messages from n1 are released",

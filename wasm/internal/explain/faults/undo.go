@@ -25,7 +25,7 @@ func (r *Run) Undo(w *sim.World) Undo {
 		r.ofNodes(s, "Resume", "restart", "resume %", func(m engine.Member) bool { return m.Paused }),
 		r.ofNodes(s, "Speed up", "heal", "slow % speed=100%", func(m engine.Member) bool { return m.Slow && !r.startsWith("slow", m.ID) }),
 		r.ofNodes(s, "Let go of", "restart", "manual % off", func(m engine.Member) bool { return waitsForPerson(w, m) && !r.startsWith("manual", m.ID) }),
-		{Title: "Heal the network", Icon: "heal", Lines: slices.Concat(healing(w), r.normalLinks())},
+		{Title: "Heal the network", Icon: "heal", Lines: slices.Concat(healing(w), r.normalLinks(w))},
 		{Title: "Release the messages", Icon: "heal", Lines: releases(w)},
 		{Title: "Correct the clocks", Icon: "skew", Lines: r.normalClocks(s)},
 	}
@@ -99,15 +99,24 @@ func normalLink(line string) string {
 	}), " ")
 }
 
-// normalLinks returns the lines that give the changed links their first settings again.
-func (r *Run) normalLinks() (lines []string) {
-	for _, line := range r.linesOf("link") {
+// normalLinks returns the lines that give the changed links their first settings again. It leaves out those that would do nothing,
+// because a link can be named in several ways.
+func (r *Run) normalLinks(w *sim.World) (lines []string) {
+	changed := slices.DeleteFunc(r.linesOf("link"), r.restores)
+	if len(changed) > 0 && w.Clonable() {
+		w = w.Checkpoint()
+	}
+	for _, line := range changed {
 		normal := normalLink(line)
 		if i := slices.IndexFunc(r.setup, func(first string) bool { return normalLink(first) == normal }); i >= 0 {
 			normal = r.setup[i]
 		}
-		lines = slices.DeleteFunc(lines, func(other string) bool { return other == normal })
-		if line != normal {
+		words, _ := engine.Words(normal)
+		a, err := w.ParseAction(words)
+		if err != nil || slices.Contains(lines, normal) || w.Pointless(a) != nil {
+			continue
+		}
+		if !w.Clonable() || w.Apply(a) == nil {
 			lines = append(lines, normal)
 		}
 	}

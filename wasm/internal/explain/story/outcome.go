@@ -69,6 +69,7 @@ func (t *Teller) outcome(onsets []onset, chapters []Chapter) *Outcome {
 		}
 	}
 	o.Steps = t.withCauses(o)
+	t.unpinRemoved(o.Steps)
 	if !f.Harmed() {
 		if o.Kind = "ok"; o.Verdict != engine.Good {
 			o.Kind = "failed"

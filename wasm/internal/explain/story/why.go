@@ -132,6 +132,19 @@ func (t *Teller) describe(k sim.EventID) string {
 	return t.eventTitle(k)
 }
 
+// unpinRemoved takes the pins off the nodes that have been removed, since the stage no longer shows them.
+func (t *Teller) unpinRemoved(steps []Step) {
+	w := t.seek(t.Last)
+	for i := range steps {
+		steps[i].Pins = slices.DeleteFunc(slices.Clone(steps[i].Pins), func(pin engine.End) bool {
+			name, _, _ := strings.Cut(strings.ReplaceAll(string(pin), "#", "/"), "/")
+			id, _ := engine.ParseID(name)
+			node, exists := w.Node(id)
+			return exists && node.Flags&sim.FlagRemoved != 0
+		})
+	}
+}
+
 func (s *Step) after(other *Step) bool {
 	return s.Event > other.Event || s.Event == other.Event && s.At > other.At
 }
