@@ -21,17 +21,24 @@ type unserved struct {
 	failures    int         // in that series
 	waited      engine.Time // by the open one
 	usual       engine.Time // the longest that an operation took before the first click, if any returned
+	noServer    bool        // there is no operation to show, because no server runs
 	probe       bool        // it is the sandbox's probe, and no part of the run
 }
 
 // checkService is the floor under an engine's good verdict. It reads the history, and knows no kind of fault. A system is exempt, since
 // its requests have timeouts of their own.
 func (f *Findings) checkService(w *sim.World) {
-	if !f.concluded() || w.Ending() != nil || w.Protocol().System != nil {
+	if f.Answer == nil || w.Ending() != nil || w.Protocol().System != nil {
 		return
 	}
 	s := &f.Answer.Snapshot
 	if f.clients = runningClients(s); f.Answer.Verdict != engine.Good {
+		return
+	}
+	if !slices.ContainsFunc(s.Members, func(m engine.Member) bool { return !m.Outside && !m.Down && !m.Paused }) {
+		f.unserved = &unserved{noServer: true}
+	}
+	if f.unserved != nil || !f.concluded() { // without a conclusion, the score decides
 		return
 	}
 	h := healthyPhase(w, s)
@@ -127,7 +134,9 @@ func (h *baseline) unserved(s *engine.Snapshot, ops []sim.Op, client engine.Node
 			break
 		}
 		switch kind := engine.KindOf(op.In); {
-		case op.Open() && failed.failures == 0 && s.Now-max(op.CallAt, started.At) > h.patience && !h.mayWait(op):
+		case op.Open() && h.mayWait(op): // the later ones may be queued behind it
+			return nil
+		case op.Open() && failed.failures == 0 && s.Now-max(op.CallAt, started.At) > h.patience:
 			overdue = &unserved{first: *op, last: *op, waited: s.Now - op.CallAt, usual: h.usual}
 		case !op.Open() && slices.Contains(h.served, kind) && !slices.Contains(h.failing, kind):
 			if failed.first = *op; failed.failures == 0 {
@@ -183,6 +192,8 @@ func (f *Findings) ahead(w *sim.World, commands []sim.Action, client engine.Node
 
 func (u *unserved) title() string {
 	switch {
+	case u.noServer:
+		return "No server is running"
 	case u.probe:
 		return "No node can serve a new request"
 	case u.failures > 0:
@@ -197,18 +208,24 @@ func (t *Teller) tellUnserved(o *Outcome) {
 	request := func(op *sim.Op) string { return op.Client.String() + "'s " + phrase.Request(op.In) }
 	now := func(text string) Step {
 		step := t.stepAt(t.Last, text)
-		step.At, step.Pins = t.Until, []engine.End{engine.At(u.last.Client)}
+		if step.At, step.Pins = t.Until, nil; u.last.Client != 0 {
+			step.Pins = []engine.End{engine.At(u.last.Client)}
+		}
 		return step
 	}
 	o.Title, o.Text = phrase.Sentence(t.names.Replace(u.title())), t.final.Score.sentence()
 	switch {
+	case u.noServer:
+		o.Steps = []Step{now("Nothing can happen without a server")}
 	case u.probe:
 		o.Text = say.Sprintf("In a copy of the run, every running node was asked to %s. None had succeeded after %s.", phrase.Brief(u.last.In), readable(u.waited))
 		o.Steps = []Step{now("A new request would fail or get no response")}
 	case u.failures > 0:
 		o.Steps = []Step{t.stepAt(u.first.Return, request(&u.first)+" fails"), t.stepAt(u.last.Return, request(&u.last)+" fails too")}
 	default:
-		o.Steps = []Step{t.stepAt(u.last.Call, request(&u.last)+" begins"), now(request(&u.last) + " still has no response")}
+		call := t.stepAt(u.last.Call, phrase.Command(u.last.Client, u.last.In))
+		call.ofAction, call.worded = true, true // if it is a click, it needs no second step
+		o.Steps = []Step{call, now(request(&u.last) + " still has no response")}
 		if u.usual > 0 {
 			o.Text = say.Sprintf("Before the first action, no request took more than %s. %s", readable(u.usual), o.Text)
 		}
