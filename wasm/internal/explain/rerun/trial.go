@@ -18,6 +18,8 @@ const (
 
 	// Every candidate must survive some shifts, even one that restores the guarantee: the same harm can have a second cause.
 	shiftsMin, shiftsMinRestored = 12, 6
+	// Each further change in the run can be such a cause, so a candidate without that proof must survive more, for up to changesMax.
+	shiftsPerChange, changesMax = 3, 8
 )
 
 // A trial tests one candidate: first in the reader's own run, and then at the shifts.
@@ -49,7 +51,7 @@ const (
 
 // try continues the trial of the first candidate, by at most one rerun.
 func (s *Search) try(budget *int) ruling {
-	t, least := &s.trial, shiftsMin
+	t, least := &s.trial, shiftsMin+shiftsPerChange*min(changesMax, max(0, len(s.faults.Changes)-1))
 	if t.bearing == restores {
 		least = shiftsMinRestored
 	}
