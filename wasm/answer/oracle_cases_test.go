@@ -35,6 +35,8 @@ func TestTheOracleFindsWhatWasDoneToARightCard(t *testing.T) {
 			clicktest.Move{At: millis(2200), Repair: true, Lines: []string{"restart n5"}}, clickAt(5900, "pause c2"), clickAt(6000, "crash n1"))
 		outage = clicked(t, "raft", clickAt(2100, "crash n1"), clickAt(2200, "crash n2"), clickAt(2300, "crash n3"))
 		deaf   = clicked(t, "multi-paxos", clickAt(2100, "hold to=n1", "hold to=n2", "hold to=n3"))
+		muted  = clicked(t, "raft", clickAt(2200, "hold from=n1"))
+		rival  = clicked(t, "multi-paxos", clickAt(2200, "cut n1 n3"))
 		loss   = clicked(t, "kafka", clickAt(6100, "cut n1 n2 both=true", "cut n1 n3 both=true", "cut n1 k1 both=true"))
 	)
 	type edit func(f *finished, card *outcome, fix *string)
@@ -77,6 +79,8 @@ func TestTheOracleFindsWhatWasDoneToARightCard(t *testing.T) {
 		{"a repaired crash blamed", failover, blame(2100), []flawKind{causeOld, causeNeedless}},
 		{"a failover too long", failover, lasts("4.2 s"), []flawKind{wrongDuration}},
 		{"a failover too short", failover, lasts("40 ms"), []flawKind{wrongDuration}},
+		{"a muted leader's failover too short", muted, lasts("40 ms"), []flawKind{wrongDuration}},
+		{"a quick takeover from a leader with a majority", rival, lasts("40 ms"), nil},
 		{"a consumer's setting for a broker's loss", loss, offer("auto-offset-reset=latest"), []flawKind{falseFix}},
 		{"a faster network as a fix", loss, offer("acks=all latency=1ms"), []flawKind{falseFix}},
 		{"no fix", loss, offer(""), []flawKind{missedFix}},

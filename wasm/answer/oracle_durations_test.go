@@ -8,7 +8,7 @@ import (
 )
 
 // judgeDurations bounds a failover's time from both sides. The cluster can't have served a request during it. Nor can it begin later
-// than a blamed fault since which the winner has heard nothing from the old leader, and no request has been served.
+// than a blamed fault since which no majority has heard from the old leader, and no request has been served.
 func (o *oracle) judgeDurations(card *outcome) []flaw {
 	i := slices.IndexFunc(card.Counters, func(c counter) bool { return c.Name == "Failover time" && c.Note == "" && c.Value != "–" })
 	if i < 0 {
@@ -26,14 +26,14 @@ func (o *oracle) judgeDurations(card *outcome) []flaw {
 	if served > 0 && served > began+slack {
 		return flawed(wrongDuration, "the failover is said to begin at %v, but a request of %v is served", began, served)
 	}
-	a, quiet := o.accountOf(card), max(old.At, served, o.lastHeard(won.Node, old.Node, began)-slack)
+	a, quiet := o.accountOf(card), max(old.At, served, o.lastHeard(old.Node, began)-slack)
 	var earlier []flaw
 	for i, m := range o.moves {
 		switch {
 		case a.named.has(i) && max(m.At-began, began-m.At) <= slack:
 			return nil
 		case a.blamed.has(i) && old.Happened() && quiet < m.At && m.At < began:
-			earlier = flawed(wrongDuration, "the failover is said to begin at %v, but %v has not heard from %v since %v", began, won.Node, old.Node, m)
+			earlier = flawed(wrongDuration, "the failover is said to begin at %v, but no majority has heard from %v since %v", began, old.Node, m)
 		}
 	}
 	return earlier
@@ -53,11 +53,18 @@ func (o *oracle) lastServed(before engine.Time) (at engine.Time) {
 	return at
 }
 
-// lastHeard returns when a node last handled a message from a peer, up to a time.
-func (o *oracle) lastHeard(node, peer engine.NodeID, until engine.Time) engine.Time {
+// lastHeard returns the latest time since which a majority of the servers has handled a message from a leader, up to a time. The
+// leader counts as one of them.
+func (o *oracle) lastHeard(leader engine.NodeID, until engine.Time) engine.Time {
+	ids := o.run.Head().Global().IDs
+	unheard := slices.DeleteFunc(slices.Clone(ids), func(id engine.NodeID) bool { return id.Letter() != leader.Letter() })
+	minority := (len(unheard) - 1) / 2
 	for k := o.run.CountAt(until); k > 0; k-- {
-		if e := o.run.Trace().Event(k); e.Kind == sim.KindRecv && e.From == peer && o.run.Head().Global().IDs[e.Node] == node {
-			return e.At
+		if e := o.run.Trace().Event(k); e.Kind == sim.KindRecv && e.From == leader {
+			unheard = slices.DeleteFunc(unheard, func(id engine.NodeID) bool { return id == leader || id == ids[e.Node] })
+			if len(unheard) <= minority {
+				return e.At
+			}
 		}
 	}
 	return 0

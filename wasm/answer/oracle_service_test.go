@@ -69,7 +69,7 @@ func (o *oracle) ahead(r *replayed) *future {
 	r.future.crashes = actions.Last(engine.Is("crash", "lose")).At > r.end
 	for _, op := range w.Ops() {
 		client, runs := running[op.Client]
-		if !runs {
+		if !runs || op.Controls() {
 			continue
 		}
 		if r.future.clients[client] == nil {
@@ -142,6 +142,7 @@ func (o *oracle) neglectAgainst(r *replayed, kept moveSet) (n neglect) {
 		c, usual := got.clients[id], healthy.clients[id]
 		switch {
 		case usual == nil || usual.all.acked == 0 && usual.slowest == 0:
+		case id == anyServer && usual.all.sent > 0 && usual.all.acked == 0: // as with a shutdown of a server that is down already
 		case c.all.sent == 0 && usual.all.acked > 1 && c.restarted:
 			n.silent = append(n.silent, id)
 		case !got.crashes && c.all.sent > 0 && 4*c.all.acked < max(1, min(usual.all.acked, 4*c.all.sent)) && (id != anyServer || c.all.acked == 0):

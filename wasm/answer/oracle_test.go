@@ -22,7 +22,7 @@ type oracle struct {
 	end, settle engine.Time
 	exact       bool // the faults are few and basic, so it plays every subset and tolerates fewer failed requests
 
-	faults, loads moveSet // all moves but the repairs, and those of them that only add a load
+	faults, loads moveSet // all moves but the repairs, and those of them that only add a load of clients' requests
 	replays       map[variant]*replayed
 }
 
@@ -38,7 +38,13 @@ func newOracle(t *testing.T, v *clicktest.Visit, script *scenario.Script, run *s
 		o.end = run.PositionOf(e.Event).At + o.settle
 	}
 	o.faults = o.movesThat(func(m clicktest.Move) bool { return !m.Repair })
-	o.loads = o.movesThat(func(m clicktest.Move) bool { return m.Verb() == "load" })
+	for _, a := range run.Actions() {
+		load, isLoad := a.Action.(sim.Load)
+		_, controls := load.Event.(engine.Control)
+		if i := o.moveAt(a.At.At); i >= 0 && o.moves[i].Verb() == "load" && isLoad && !controls {
+			o.loads |= 1 << i
+		}
+	}
 	return o
 }
 
