@@ -70,6 +70,15 @@ func TestFaultsInTheFirstChapterKeepTheProposalAndEndInACard(t *testing.T) {
 	p.until("the card shows the chosen value", `/foo/.test($('.end-card.ended .answer')?.innerText)`)
 }
 
+func TestAFigureThatOpensLateGetsACardForAFaultAtTheStart(t *testing.T) {
+	t.Parallel()
+	p := inColumn(t, `<quorum-lab sandbox="twophase" at="10s"></quorum-lab>`, smallLaptop)
+	p.run(cardHelpers + `; lab.figure.show(0); await lab.figure.incident(0)`)
+	p.until("the story ends before the figure's first moment", `lab.figure.player.teller.story?.end < 10e6`)
+	p.run(`await toCard()`)
+	p.until("the card shows, and the load is kept", `$('.end-card.ended') && /^at 0ms load /m.test(lab.figure.player.session.text)`)
+}
+
 func TestALongCardKeepsAllItsChoicesAboveThePlaybackBar(t *testing.T) {
 	t.Parallel()
 	p := figure(t, "/play/paxos", smallLaptop)
