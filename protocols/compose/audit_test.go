@@ -200,7 +200,7 @@ func TestFollowSaysWhatTheAuditFound(t *testing.T) {
 		{with(chargeFirst, "retry 3", "retry 1"), "applied", "o11 failed, but it is still charged at pay, and missing from db.", "audits it, and finds that it"},
 	} {
 		rec := recordingOf(t, c.text)
-		results, _ := inspect.ResultsOf(rec.Head())
+		results, _ := inspect.ResultsOf(rec.Head(), nil)
 		id := "none"
 		for _, count := range results.Counts {
 			if count.Name == c.count && len(count.IDs) == 10 {

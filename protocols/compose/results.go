@@ -128,7 +128,9 @@ func audit(p *plan.Plan) engine.Audit {
 		}
 	}
 	if len(writes) > 0 {
-		a.Stale = func(_ *engine.Global, ops []engine.Op) []engine.Harm { return staleReads(ops, writes) }
+		a.Stale = func(g *engine.Global, ops []engine.Op) []engine.Harm {
+			return staleReads(findings.Of(p, g), ops, writes)
+		}
 	} else if p.WatchesKeys() {
 		a.Stale = func(g *engine.Global, ops []engine.Op) (harm []engine.Harm) {
 			for _, f := range findings.Of(p, g).StaleReads(ops) {
@@ -141,8 +143,8 @@ func audit(p *plan.Plan) engine.Audit {
 }
 
 // staleReads finds confirmed reads that missed a write confirmed before they began: they returned the $id of an older write, or something
-// that no write stored under their key. Writes that overlap may take effect in either order, and one that failed at any time.
-func staleReads(ops []engine.Op, writes map[string]string) (harm []engine.Harm) {
+// that no write stored under their key. Writes that overlap may take effect in either order.
+func staleReads(run *findings.Run, ops []engine.Op, writes map[string]string) (harm []engine.Harm) {
 	type target struct{ route, key string }
 	byTarget, byID := map[target][]*engine.Op{}, map[string]*engine.Op{}
 	for i := range ops {
@@ -163,14 +165,12 @@ func staleReads(ops []engine.Op, writes map[string]string) (harm []engine.Harm) 
 			got = "nothing"
 		} else if seen != nil {
 			visit, _ := seen.In.(machine.Visit)
-			if written, confirmed := seen.Out.(machine.Confirmed); visit.Route == wanted.route && !confirmed {
-				continue
-			} else if (target{visit.Route, written.Key}) != wanted {
+			if written, confirmed := seen.Out.(machine.Confirmed); visit.Route != wanted.route || confirmed && written.Key != wanted.key {
 				seen = nil
 			}
 		}
 		for _, w := range slices.Backward(byTarget[wanted]) {
-			if seen != nil && w.Call <= seen.Return {
+			if seen != nil && w.Call <= seen.Return && !run.FailedBefore(seen.ID, w.ID) {
 				break
 			}
 			if w.Return < read.Call {

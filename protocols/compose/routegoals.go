@@ -20,7 +20,7 @@ func routeGoals(p *plan.Plan) []engine.Goal {
 		}
 		return goal.Labeled(label).Said(label).Now()
 	}
-	dropped := measure("dropped-writes", "dropped writes", "confirmed requests that are not stored under their key, and that no later write replaced",
+	dropped := measure("dropped-writes", "dropped writes", "confirmed requests that are not stored under their key, and that no later update replaced",
 		func(r *findings.Run) int64 { return int64(len(r.Writes().Dropped)) })
 	dropped.Unmeasured = func(g *engine.Global) string { return droppedUnmeasured(p, g) }
 	availability := measure("availability", "availability of the worst route", "percentage of requests that were confirmed or refused, on the worst route",

@@ -15,15 +15,16 @@ import (
 // printPath prints the path of one request through a system. which is its ID, or a count such as lost, for the first request in that.
 func printPath(w io.Writer, rec *sim.Recording, which string) error {
 	head := rec.Head()
-	results, err := inspect.ResultsOf(head)
+	results, err := inspect.ResultsOf(head, nil)
 	if err != nil {
 		return fmt.Errorf("--follow: %w", err)
 	}
-	counts := func(c inspect.Count) bool { return c.Name == which }
-	if which == "double-booked" && !slices.ContainsFunc(results.Counts, counts) { // the goal counts these too
-		if i := slices.IndexFunc(results.Counts, func(c inspect.Count) bool { return c.Name == "overwritten" }); i >= 0 {
-			which = results.Counts[i].IDs[0]
-		}
+	named := func(name string) int {
+		return slices.IndexFunc(results.Counts, func(c inspect.Count) bool { return c.Name == name })
+	}
+	// The goals double-booked and lost-writes count these too.
+	if i := named(map[string]string{"double-booked": "overwritten", "lost": "dropped-writes"}[which]); i >= 0 && named(which) < 0 {
+		which = results.Counts[i].IDs[0]
 	}
 	for _, c := range results.Counts {
 		switch {
@@ -37,7 +38,7 @@ func printPath(w io.Writer, rec *sim.Recording, which string) error {
 		}
 	}
 	switch which { // a count that doesn't apply to this system is not among its results
-	case "applied", "waiting": // they are listed only when they occur
+	case "applied", "partial", "waiting": // they are listed only when they occur
 		return fmt.Errorf("--follow: no audit in this run has found a request that counts as %s", which)
 	case "dropped-writes", "double-booked", "overwritten", "empty-reads", "refused":
 		return fmt.Errorf("--follow: this run has no request that counts as %s", which)

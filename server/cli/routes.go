@@ -34,7 +34,7 @@ func routeCountTitle(name string) string {
 
 // routeReport lists a system's findings by route and by key. It is empty for any other run.
 func routeReport(w *sim.World) (lines []string) {
-	results, err := inspect.ResultsOf(w)
+	results, err := inspect.ResultsOf(w, nil)
 	if err != nil {
 		return nil
 	}
@@ -65,7 +65,7 @@ func describeOutage(o inspect.Outage) string {
 
 // routesToJSON returns nil unless the run is a system's.
 func routesToJSON(w *sim.World) *jsonRoutes {
-	results, err := inspect.ResultsOf(w)
+	results, err := inspect.ResultsOf(w, nil)
 	if err != nil {
 		return nil
 	}

@@ -1,6 +1,8 @@
 package exercise
 
 import (
+	"cmp"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -14,9 +16,12 @@ import (
 	"quorumlab/protocols/sim"
 )
 
-// A Break is one of the grader's faults, a cache's restart or a lagging replica, applied to any design in place of its incidents.
+// A Break is one of the grader's faults, a cache's restart or partition, or a lagging replica, applied to any design in place of its
+// incidents.
 type Break struct {
 	Box, Title string
+	// Moments are the times from which the fault may strike, in the order in which to try them. One that is aimed at a call waits for it.
+	Moments []engine.Time
 
 	play     func(*driver)
 	schedule *schedule
@@ -27,6 +32,7 @@ type schedule struct {
 	head   []string // up to the end of the declarations, and the lines that set the scene
 	agenda []appointment
 	start  engine.Time // of the first load
+	stop   engine.Time // about when the last load stops
 	end    engine.Time // when the audit starts, or else the run ends
 	audits []string
 	tail   []string // targets and comments
@@ -52,10 +58,11 @@ func Breaks(text string) ([]Break, error) {
 	if err != nil {
 		return nil, err
 	}
-	b := &breakage{flow: traceVisitors(d), load: func(d *driver) { d.wait(engine.Duration(s.start)) }}
+	b := &breakage{flow: traceVisitors(d), load: func(d *driver) { d.wait(engine.Duration(d.moment)) }}
 	b.name = b.describe
 	b.addAll(nil)
 	b.restartCaches()
+	b.isolateCaches()
 	b.isolateReplicas()
 	for _, service := range b.services {
 		if b.box = service.Name; !slices.Contains(b.boxes, b.box) {
@@ -64,7 +71,7 @@ func Breaks(text string) ([]Break, error) {
 	}
 	var risky, others []Break
 	for i, t := range b.trials {
-		if fault := (Break{b.boxes[i], t.title, t.play, s}); slices.Contains(b.risky, i) {
+		if fault := (Break{b.boxes[i], t.title, s.moments(), t.play, s}); slices.Contains(b.risky, i) {
 			risky = append(risky, fault)
 		} else {
 			others = append(others, fault)
@@ -72,6 +79,25 @@ func Breaks(text string) ([]Break, error) {
 	}
 	return append(risky, others...), nil
 }
+
+// moments spreads a fault over the load. At its start, most keys are still free. After a quarter, caches are warm, and enough requests
+// follow the repair to meet what the fault has left behind. After three quarters, few later writes hide that from the audit.
+func (s *schedule) moments() []engine.Time {
+	quarter := max(0, s.stop-s.start) / 4
+	quarter -= quarter % engine.Time(engine.Millisecond)
+	return slices.Compact([]engine.Time{s.start, s.start + quarter, s.start + 3*quarter})
+}
+
+// loadEnd estimates when a load that starts at some time stops. It returns forever if only the run's end tells.
+func loadEnd(l sim.Load, start engine.Time) engine.Time {
+	end := cmp.Or(l.Until, forever)
+	if every := l.Every.Median(); l.Count > 0 && every > 0 {
+		end = min(end, start+engine.Time(every)*engine.Time(l.Count))
+	}
+	return end
+}
+
+const forever = engine.Time(math.MaxInt64)
 
 // restartCaches empties each cache while requests still arrive. A short load ends before a cache is back from a whole outage, and then no
 // request meets the locks and counts that it has forgotten.
@@ -83,6 +109,19 @@ func (b *breakage) restartCaches() {
 			d.wait(100 * engine.Millisecond)
 		})
 		b.markRisky()
+	}
+}
+
+// isolateCaches makes each cache miss some invalidations and keep its entries. The partition is brief, so that they have not expired when
+// it heals.
+func (b *breakage) isolateCaches() {
+	const partition = 2 * engine.Second
+	for _, p := range b.parts(engine.CacheIcon) {
+		b.box = p.Name
+		b.add(p.Name+" is unreachable for "+seconds(partition), nil, func(d *driver) {
+			d.wait(warmUp).chapter(p.Name+" is cut off").partition(b.callers(p), names(p.Servers))
+			d.wait(partition)
+		})
 	}
 }
 
@@ -182,8 +221,11 @@ func readSchedule(text string, declared int) (*schedule, error) {
 			s.end += engine.Time(do.For)
 		case scenario.Act:
 			line := script.Cluster.Protocol.System.Display(do.String())
-			if _, ok := do.Action.(sim.Load); ok && !loaded {
-				s.start, loaded = s.end, true
+			if load, ok := do.Action.(sim.Load); ok {
+				if !loaded {
+					s.start, loaded = s.end, true
+				}
+				s.stop = max(s.stop, loadEnd(load, s.end))
 			}
 			if words := strings.Fields(line); sim.AtStart(do.Action) {
 				s.head = append(s.head, lines[it.Line-1])
@@ -200,12 +242,13 @@ func readSchedule(text string, declared int) (*schedule, error) {
 			}
 		}
 	}
+	s.stop = min(s.stop, s.end)
 	return s, nil
 }
 
-// Text returns the design with this fault as its only incident, and with its own load, audit and targets. It runs the design until the
-// fault is repaired, to find the leader or the moment of a call.
-func (b Break) Text() (string, error) {
+// Text returns the design with this fault, at one of its Moments, as its only incident, and with its own load, audit and targets. It runs
+// the design until the fault is repaired, to find the leader or the time of a call.
+func (b Break) Text(moment engine.Time) (string, error) {
 	s := b.schedule
 	head := strings.TrimRight(strings.Join(s.head, "\n"), "\n")
 	script, err := scenario.Parse(head, compose.Lookup(nil))
@@ -216,7 +259,7 @@ func (b Break) Text() (string, error) {
 	if err != nil {
 		return "", err
 	}
-	d := &driver{Submission: &Submission{script: script}, world: runner.Recording().Head(), agenda: s.agenda}
+	d := &driver{Submission: &Submission{script: script}, world: runner.Recording().Head(), agenda: s.agenda, moment: moment}
 	b.play(d)
 	if d.repair(); d.err != nil {
 		return "", errorAt(0, "%s: %s", b.Title, d.whyStopped())

@@ -38,8 +38,7 @@ func afterGestures(t *testing.T, text, gestures string) string {
 	return text
 }
 
-// harmOfRun names what a run did to data. A failed request that took effect is no harm.
-func harmOfRun(t *testing.T, text string) (names []string) {
+func verdictOf(t *testing.T, text string) *inspect.Verdict {
 	t.Helper()
 	script, err := scenario.Parse(text, compose.Lookup(nil))
 	if err != nil {
@@ -53,6 +52,13 @@ func harmOfRun(t *testing.T, text string) (names []string) {
 	if err != nil {
 		t.Fatalf("%v\n%s", err, text)
 	}
+	return v
+}
+
+// harmOfRun names what a run did to data. A failed request that took effect is no harm.
+func harmOfRun(t *testing.T, text string) (names []string) {
+	t.Helper()
+	v := verdictOf(t, text)
 	if v.Stopped != "" {
 		return []string{"stopped: " + v.Stopped}
 	}
@@ -70,10 +76,26 @@ func harmOfRun(t *testing.T, text string) (names []string) {
 	return names
 }
 
+// harmOfBreak tries a fault at each of its moments, until it does harm.
+func harmOfBreak(t *testing.T, b exercise.Break) string {
+	t.Helper()
+	for _, moment := range b.Moments {
+		broken, err := b.Text(moment)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if harm := harmOfRun(t, broken); harm != nil {
+			return strings.Join(harm, ", ")
+		}
+	}
+	return ""
+}
+
 // earlyBreaks is how soon a naive design's fault must come, since the canvas reports harm as soon as it finds any.
 const earlyBreaks = 3
 
-// harmfulBreaks lists the faults that harm data, as "TITLE: HARM". Unless every is set, it tries only the early ones.
+// harmfulBreaks lists the faults that harm data, as "TITLE: HARM". Unless every is set, it tries only the early ones, at
+// their first moment.
 func harmfulBreaks(t *testing.T, text string, every bool) (found []string) {
 	t.Helper()
 	all, err := exercise.Breaks(text)
@@ -84,12 +106,11 @@ func harmfulBreaks(t *testing.T, text string, every bool) (found []string) {
 		all = all[:min(len(all), earlyBreaks)]
 	}
 	for _, b := range all {
-		broken, err := b.Text()
-		if err != nil {
-			t.Fatalf("%v\n%s", err, text)
+		if !every {
+			b.Moments = b.Moments[:1]
 		}
-		if harm := harmOfRun(t, broken); harm != nil {
-			found = append(found, b.Title+": "+strings.Join(harm, ", "))
+		if harm := harmOfBreak(t, b); harm != "" {
+			found = append(found, b.Title+": "+harm)
 		}
 	}
 	return found
@@ -135,8 +156,12 @@ func TestBreaksOfTheFixedExamples(t *testing.T) {
 	if !*allBreaks {
 		t.Skip("needs -all-breaks")
 	}
-	// This example fixes the order of messages, and its archiver still stores a redelivered one twice.
-	known := map[string][]string{"chat-fixed": {"archiver crashes after the commit call to history: duplicated"}}
+	known := map[string][]string{
+		// It fixes the order of messages, and its archiver still stores a redelivered one twice.
+		"chat-fixed": {"archiver crashes after the commit call to history: duplicated"},
+		// A read whose refill loses the race to another responds with nothing, since the failed add clears $it.
+		"read-replicas-fixed": {"cache restarts empty: stale"},
+	}
 	files, _ := filepath.Glob("../scenarios/*-fixed.txt")
 	for _, name := range []string{"checkout-acks-all", "double-charge-idempotent", "failover-semi-sync", "outbox"} {
 		files = append(files, "../scenarios/"+name+".txt")

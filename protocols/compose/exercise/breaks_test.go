@@ -47,7 +47,7 @@ expect duplicated = 0
 		var boxes, missed []string
 		for _, b := range all {
 			add(&boxes, b.Box)
-			text, err := b.Text()
+			text, err := b.Text(b.Moments[0])
 			if err != nil || strings.Contains(text, "3333ms") || !strings.Contains(text, "# A comment.") {
 				t.Fatalf("%s: %v\n%s", b.Title, err, text)
 			}

@@ -23,7 +23,7 @@ func broken(t *testing.T, name, title string, replacements ...string) string {
 	if i < 0 {
 		t.Fatalf("no fault %q among %+v (%v)", title, all, err)
 	}
-	if text, err = all[i].Text(); err != nil {
+	if text, err = all[i].Text(all[i].Moments[0]); err != nil {
 		t.Fatal(err)
 	}
 	return text

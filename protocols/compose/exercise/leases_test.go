@@ -49,7 +49,7 @@ func TestBreaksFindAMissingFence(t *testing.T) {
 			if len(pauses) != 1 {
 				t.Fatalf("%d faults pause the holder, want 1", len(pauses))
 			}
-			text, err := pauses[0].Text()
+			text, err := pauses[0].Text(pauses[0].Moments[0])
 			if err != nil {
 				t.Fatal(err)
 			}

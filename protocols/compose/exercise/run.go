@@ -112,6 +112,7 @@ type driver struct {
 	leaderLost   *plan.Part // the part whose leader has crashed for good
 
 	agenda []appointment // the design's own actions that are still to come
+	moment engine.Time   // from which a Break strikes
 
 	initial  []int                // the values of the inventory's counters
 	readings map[string][]reading // by request ID

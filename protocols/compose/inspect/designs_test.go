@@ -182,13 +182,14 @@ func (d *design) addIncident() {
 }
 
 // withReader adds a client that reads each key from the store once the run is over. It is no part of the design, so it is added as text.
-func (d *design) withReader() string {
+// The commands go at the text's end.
+func (d *design) withReader() (text, commands string) {
 	read := map[string]string{"transactions": "select key=key%d", "cassandra": "select key=key%d consistency=ALL", "replication": "get key=key%d"}[d.store]
-	declarations, commands := "visitors reader\n", ""
+	declarations := "visitors reader\n"
 	for key := 1; key <= d.keys; key++ {
 		declarations += fmt.Sprintf("  on key%d\n    call db "+read+"\n", key, key)
 		commands += fmt.Sprintf("command reader.1 visit key%d\nrun 20ms\n", key)
 	}
 	head, rest, _ := strings.Cut(d.text, "\nat ")
-	return head + "\n" + declarations + "\nat " + rest + commands + "run 1s\n"
+	return head + "\n" + declarations + "\nat " + rest, commands + "run 1s\n"
 }

@@ -52,7 +52,7 @@ func (r run) end() sim.EventID { return r.rec.Head().Count() }
 
 func (r run) count(name string) Count {
 	r.Helper()
-	results, err := ResultsOf(r.rec.Head())
+	results, err := ResultsOf(r.rec.Head(), nil)
 	if err != nil {
 		r.Fatal(err)
 	}
@@ -245,13 +245,13 @@ func TestResultsAreNotMeasuredBeforeTheAudit(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	before, _ := ResultsOf(w)
+	before, _ := ResultsOf(w, nil)
 	for _, c := range before.Counts {
 		if c.Harm && (c.Unmeasured == "" || c.IDs != nil) {
 			t.Errorf("while the audit runs: %+v", c)
 		}
 	}
-	after, _ := ResultsOf(r.rec.Head())
+	after, _ := ResultsOf(r.rec.Head(), nil)
 	if audited := ops[len(ops)-1].Out.(machine.Audited); len(r.count("lost").IDs) != audited.Lost || after.Confirmed != audited.Checked || r.count("lost").Route != "order" {
 		t.Errorf("the results are %+v, and the audit's are %+v", after, audited)
 	}

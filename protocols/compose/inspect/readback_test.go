@@ -86,7 +86,8 @@ func TestVerdictsOfGeneratedDesignsAgreeWithAReadBack(t *testing.T) {
 	for seed := 1; seed <= *designCount; seed++ {
 		t.Run(strconv.Itoa(seed), func(t *testing.T) {
 			d := newDesign(t, seed)
-			c, ops := verdictOf(t, d.withReader())
+			text, reads := d.withReader()
+			c, ops := verdictOf(t, text+reads)
 			r := readBackOf(d, ops)
 			problems := slices.Concat(r.checkKeys(c), r.checkWrites(c), r.checkLosses(c), r.checkReads(c), r.checkStaleness(c), r.checkRefusals(c),
 				r.checkOutages(c), r.checkSoundness(c))
@@ -116,6 +117,11 @@ func TestVerdictsOfGeneratedDesignsAgreeWithAReadBack(t *testing.T) {
 // keepsFirst reports whether the store keeps a key's first value. Otherwise the last write wins.
 func (d *design) keepsFirst() bool { return d.store == "transactions" && d.way != "overwrite" }
 
+// isExclusive reports whether the design means each key for one request.
+func (d *design) isExclusive() bool {
+	return d.keepsFirst() || d.way == "check" || d.lock == "memcached"
+}
+
 // isSound reports whether the design gives each key to one request, whatever fails.
 func (d *design) isSound() bool { return d.way == "claim" && d.queue == "" }
 
@@ -139,8 +145,7 @@ func (r *readBack) checkKeys(c claim) (problems []string) {
 			problems = append(problems, fmt.Sprintf("%s was confirmed %d times, and is reported %d times", key, len(confirmed), reported[key]))
 		}
 	}
-	exclusive := r.keepsFirst() || r.way == "check" || r.lock == "memcached"
-	if wrong := map[bool]string{true: "overwritten", false: "double-booked"}[exclusive]; c.counts[wrong].IDs != nil {
+	if wrong := map[bool]string{true: "overwritten", false: "double-booked"}[r.isExclusive()]; c.counts[wrong].IDs != nil {
 		problems = append(problems, "keys count as "+wrong)
 	}
 	if c.Undecided != (c.counts["overwritten"].IDs != nil) {
@@ -154,10 +159,10 @@ func (r *readBack) checkWrites(c claim) (problems []string) {
 		row, read := r.rows[key]
 		holder := r.byID[row]
 		for _, o := range confirmed {
-			older := holder != nil && holder.Succeeded() && holder.ReturnAt < o.CallAt
-			gone := row != idOf(o) && (r.keepsFirst() || row == "" || older)
-			// With a queue, a write that a later one has replaced may also never have arrived. Only a fault or a check can keep it away.
-			mayBeGone := gone || row != idOf(o) && r.queue != "" && (r.incidentAt > 0 || r.way == "check")
+			older := holder != nil && !holder.Open() && holder.ReturnAt < o.CallAt
+			gone := row != idOf(o) && (r.isExclusive() || row == "" || older)
+			// With a queue, a write that a later one has replaced may also never have arrived. Only a fault can keep it away.
+			mayBeGone := gone || row != idOf(o) && r.queue != "" && r.incidentAt > 0
 			// A later write hides a failover's loss from the reader. checkLosses compares those with the store's own monitor.
 			mayBeGone = mayBeGone || row != idOf(o) && r.store == "replication" && lostInFailover(c)
 			switch {
@@ -212,7 +217,7 @@ func (r *readBack) checkStaleness(c claim) (problems []string) {
 		got, ok := read.Out.(machine.Confirmed)
 		seen := r.byID[got.Value]
 		missed := func(write *sim.Op) bool {
-			return write.ReturnAt < read.CallAt && (got.Value == "" || seen.Succeeded() && seen.ReturnAt < write.CallAt)
+			return write.ReturnAt < read.CallAt && (got.Value == "" || !seen.Open() && seen.ReturnAt < write.CallAt)
 		}
 		stale := ok && r.looksIn == "db" && slices.ContainsFunc(r.byKey[got.Key], missed)
 		// A later write that was not to replace the key's value is dropped. After a check, only the store knows which writes those are.

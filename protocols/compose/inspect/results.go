@@ -7,6 +7,7 @@ import (
 	"quorumlab/protocols/compose/internal/plan"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/order"
+	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
 )
 
@@ -17,9 +18,12 @@ type Results struct {
 	Cost            int
 	// Counts has lost and duplicated if there is an audit handler, stale if a route reads what another writes, and always unchecked and
 	// failed. The others are there only if they are above 0. The order is: lost, dropped-writes, double-booked, duplicated, stale,
-	// empty-reads, applied (failed, but took effect), waiting, overwritten, refused, unchecked, failed. double-booked and
-	// overwritten have one request for each key.
+	// partial, empty-reads, applied (failed, but took effect), waiting, overwritten, refused, unchecked, failed. double-booked and
+	// overwritten have one request for each key. To a reader, a dropped write is lost too, so beside one, lost is left out if it is 0.
 	Counts []Count
+	// Undecided says that keys were overwritten, and that no target for double-booked tells whether that is intended.
+	Undecided bool
+	Charged   int // failed requests that were charged, and lack another of their effects
 
 	Availability []Availability // of each route
 	Outages      []Outage
@@ -39,15 +43,15 @@ func hasAudit(s *plan.Service) bool {
 	return s.Visitors && slices.ContainsFunc(s.RouteNames(), plan.IsAudit)
 }
 
-// ResultsOf returns a system's results so far.
-func ResultsOf(w *sim.World) (*Results, error) {
+// ResultsOf returns a system's results so far. Its script's targets say what overwritten keys are. If script is nil, that stays undecided.
+func ResultsOf(w *sim.World, script *scenario.Script) (*Results, error) {
 	if planOf(w.Protocol()) == nil {
 		return nil, errNoSystem
 	}
-	return resultsOf(w, judgmentOf(w)), nil
+	return resultsOf(w, script, judgmentOf(w)), nil
 }
 
-func resultsOf(w *sim.World, j *judgment) *Results {
+func resultsOf(w *sim.World, script *scenario.Script, j *judgment) *Results {
 	p, dropped, wasRefused := planOf(w.Protocol()), j.ops(droppedWrites), j.ops(refused)
 	r, ops := &Results{Cost: p.Cost()}, w.Ops()
 	add := func(c *Count, op engine.OpID) {
@@ -70,6 +74,9 @@ func resultsOf(w *sim.World, j *judgment) *Results {
 			if harm.Kind != sim.LostWrites || !dropped[h.Op] {
 				found = append(found, int(h.Op))
 			}
+		}
+		if harm.Kind == sim.LostWrites && found == nil && len(dropped) > 0 && c.Unmeasured == "" {
+			continue
 		}
 		order.Numbers(found)
 		for _, op := range found {
@@ -103,5 +110,34 @@ func resultsOf(w *sim.World, j *judgment) *Results {
 		r.P50, r.P99 = engine.Duration(latencies[(n+1)/2-1]), engine.Duration(latencies[(99*n+99)/100-1])
 	}
 	j.addTo(r, ops)
+	r.countPartial(w)
+	r.applyKeyTargets(w, script)
 	return r
+}
+
+// countPartial adds the count "partial", ahead of the failed requests that took effect in any way.
+func (r *Results) countPartial(w *sim.World) {
+	c := Count{Name: "partial", Harm: true}
+	for _, found := range auditVerdicts(w, machine.IsPartial) {
+		visit, _ := w.Ops()[found.Op-1].In.(machine.Visit)
+		c.Route, c.IDs = visit.Route, append(c.IDs, machine.RequestID(found.Op))
+		charged := func(p *plan.Part) bool { return p.Protocol.Name == "payments" && found.Found&p.Set() != 0 }
+		if found.Outcome == machine.HadFailed && slices.ContainsFunc(planOf(w.Protocol()).Parts, charged) {
+			r.Charged++
+		}
+	}
+	if c.IDs != nil {
+		r.insert(c)
+	}
+}
+
+func auditVerdicts(w *sim.World, is func(*machine.Verdict) bool) (all []*machine.Verdict) {
+	for _, m := range engine.Each[*machine.Process](w.Global()) {
+		for i := range m.Audit.Verdicts {
+			if v := &m.Audit.Verdicts[i]; is(v) {
+				all = append(all, v)
+			}
+		}
+	}
+	return all
 }

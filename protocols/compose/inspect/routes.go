@@ -7,6 +7,7 @@ import (
 	"quorumlab/protocols/compose/internal/findings"
 	"quorumlab/protocols/compose/internal/machine"
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
 )
 
@@ -84,6 +85,7 @@ func (j *judgment) ops(name string) map[engine.OpID]bool {
 
 // addTo adds the counts that are above 0, each at its rank, and the availability of each route.
 func (j *judgment) addTo(r *Results, ops []sim.Op) {
+	r.Undecided = j.undecided
 	for _, name := range []string{droppedWrites, doubleBooked, emptyReads, overwritten, refused} {
 		found := j.by[name]
 		if found == nil {
@@ -118,25 +120,28 @@ func (r *Results) insert(c Count) {
 	r.Counts = slices.Insert(r.Counts, at, c) // failed is always there
 }
 
-// applyKeyTarget lets a target for double-booked say what overwritten keys are. If it is missed, they are double bookings.
-func (v *Verdict) applyKeyTarget(j *judgment) {
-	v.Undecided = j.undecided
-	for _, e := range v.Expectations {
-		if !strings.HasPrefix(e.Text, doubleBooked+" ") {
+// applyKeyTargets lets a target for double-booked say what overwritten keys are. If it is missed, they are double bookings.
+func (r *Results) applyKeyTargets(w *sim.World, script *scenario.Script) {
+	if script == nil {
+		return
+	}
+	for _, item := range script.Branch(scenario.Main).Items {
+		target, ok := item.Do.(scenario.Expect)
+		if !ok || !strings.HasPrefix(target.Text(), doubleBooked+" ") {
 			continue
 		}
-		v.Undecided = false
-		at := slices.IndexFunc(v.Counts, func(c Count) bool { return c.Name == overwritten })
-		if e.Met || at < 0 {
+		r.Undecided = false
+		at := slices.IndexFunc(r.Counts, func(c Count) bool { return c.Name == overwritten })
+		if met, _ := target.Judge(w); met || at < 0 {
 			continue
 		}
-		c := v.Counts[at]
-		v.Counts = slices.Delete(v.Counts, at, at+1)
-		if i := slices.IndexFunc(v.Counts, func(c Count) bool { return c.Name == doubleBooked }); i >= 0 {
-			v.Counts[i].IDs = append(v.Counts[i].IDs, c.IDs...)
+		c := r.Counts[at]
+		r.Counts = slices.Delete(r.Counts, at, at+1)
+		if i := slices.IndexFunc(r.Counts, func(c Count) bool { return c.Name == doubleBooked }); i >= 0 {
+			r.Counts[i].IDs = append(r.Counts[i].IDs, c.IDs...)
 		} else {
 			c.Name, c.Harm = doubleBooked, true
-			v.insert(c)
+			r.insert(c)
 		}
 	}
 }

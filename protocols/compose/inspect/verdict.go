@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"quorumlab/protocols/compose/internal/machine"
-	"quorumlab/protocols/compose/internal/plan"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/scenario"
@@ -22,14 +21,11 @@ type Verdict struct {
 	Lapses   []string // the parts' invariants that were violated, but that their settings don't guarantee
 	Breaches []Breach // one for each lapse
 	Routes   []Route
-	Charged  int // failed requests that were charged, and lack another of their effects
 	Chart    Chart
 
 	Refunded int    // charges, at all payment providers
 	Backlog  string // says that the consumers are too slow, or is ""
 
-	// Undecided says that keys were overwritten, and that no target for double-booked tells whether that is intended.
-	Undecided bool
 	Unaudited []string // the routes with lasting effects that no audit has read back
 }
 
@@ -108,15 +104,13 @@ func (t *Trial) Step(events int) (*Verdict, error) {
 	}
 	w := t.runner.Recording().Head()
 	j := judgmentOf(w)
-	v := &Verdict{Results: resultsOf(w, j), Routes: routesOf(w.Ops()), Unaudited: j.Unaudited()}
+	v := &Verdict{Results: resultsOf(w, t.script, j), Routes: routesOf(w.Ops()), Unaudited: j.Unaudited()}
 	t.readOutcomes(v)
-	v.applyKeyTarget(j)
 	v.Chart = chartOf(w, v.Results)
 	for _, l := range w.Lapses() {
 		v.Lapses = append(v.Lapses, t.display("The invariant `"+scenario.ViolationName(l.Name)+"` is violated. It is not guaranteed with "+l.Because))
 		v.Breaches = append(v.Breaches, breachOf(w.Protocol(), l.Name))
 	}
-	v.countPartial(w)
 	v.Refunded, v.Backlog = refunds(w), slowConsumers(w)
 	return v, nil
 }
@@ -140,33 +134,6 @@ func slowConsumers(w *sim.World) string {
 		}
 	}
 	return ""
-}
-
-// countPartial adds the count "partial", ahead of the failed requests that took effect in any way.
-func (v *Verdict) countPartial(w *sim.World) {
-	c := Count{Name: "partial", Harm: true}
-	for _, found := range auditVerdicts(w, machine.IsPartial) {
-		visit, _ := w.Ops()[found.Op-1].In.(machine.Visit)
-		c.Route, c.IDs = visit.Route, append(c.IDs, machine.RequestID(found.Op))
-		charged := func(p *plan.Part) bool { return p.Protocol.Name == "payments" && found.Found&p.Set() != 0 }
-		if found.Outcome == machine.HadFailed && slices.ContainsFunc(planOf(w.Protocol()).Parts, charged) {
-			v.Charged++
-		}
-	}
-	if c.IDs != nil {
-		v.insert(c)
-	}
-}
-
-func auditVerdicts(w *sim.World, is func(*machine.Verdict) bool) (all []*machine.Verdict) {
-	for _, m := range engine.Each[*machine.Process](w.Global()) {
-		for i := range m.Audit.Verdicts {
-			if v := &m.Audit.Verdicts[i]; is(v) {
-				all = append(all, v)
-			}
-		}
-	}
-	return all
 }
 
 func (t *Trial) display(text string) string {

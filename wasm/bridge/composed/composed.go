@@ -26,6 +26,7 @@ type designer struct{ verdicts }
 // A session implements [schema.SystemRequests] for one run.
 type session struct {
 	*inspector // shared by all sessions
+	script     *scenario.Script
 	rec        *sim.Recording
 }
 
@@ -33,8 +34,8 @@ func sessionVerbs() map[string]bridge.SessionVerb {
 	i := new(inspector)
 	verbs := map[string]bridge.SessionVerb{}
 	for _, verb := range schema.ServeSystem(nil).Verbs {
-		verbs[verb] = func(_ *scenario.Script, rec *sim.Recording, args []string, body string) (schema.Response, error) {
-			return schema.ServeSystem(session{i, rec}).Handle(&schema.Request{Verb: verb, Args: args, Body: body})
+		verbs[verb] = func(script *scenario.Script, rec *sim.Recording, args []string, body string) (schema.Response, error) {
+			return schema.ServeSystem(session{i, script, rec}).Handle(&schema.Request{Verb: verb, Args: args, Body: body})
 		}
 	}
 	return verbs

@@ -61,7 +61,7 @@ func (s session) Results(r *schema.Request) (*schema.SystemResults, error) {
 	if err != nil {
 		return nil, err
 	}
-	results, err := inspect.ResultsOf(w)
+	results, err := inspect.ResultsOf(w, s.script)
 	if err != nil {
 		return nil, err
 	}

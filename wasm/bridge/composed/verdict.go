@@ -71,13 +71,31 @@ func (*designer) Breaks(r *schema.Request) (*schema.BreaksResponse, error) {
 		return nil, err
 	}
 	if len(r.Args) == 0 {
-		breaks := schema.Map(all, func(b exercise.Break) schema.DesignBreak { return schema.DesignBreak{Box: b.Box, Title: b.Title} })
+		breaks := schema.Map(all, func(b exercise.Break) schema.DesignBreak {
+			return schema.DesignBreak{Box: b.Box, Title: b.Title, Moments: len(b.Moments)}
+		})
 		return &schema.BreaksResponse{All: &schema.DesignBreaks{Breaks: breaks}}, nil
 	}
-	i, err := strconv.Atoi(r.Args[0])
-	if err != nil || i < 0 || i >= len(all) {
-		return nil, say.Errorf("breaks: expected a number below %d", len(all))
+	i, err := indexIn(r.Args, 0, len(all))
+	if err != nil {
+		return nil, err
 	}
-	broken, err := all[i].Text()
+	moment, err := indexIn(r.Args, 1, len(all[i].Moments))
+	if err != nil {
+		return nil, err
+	}
+	broken, err := all[i].Text(all[i].Moments[moment])
 	return &schema.BreaksResponse{One: &schema.TextResponse{Text: schema.Source(broken)}}, err
+}
+
+// indexIn reads an argument of breaks.
+func indexIn(args []string, at, limit int) (int, error) {
+	if len(args) != 2 {
+		return 0, say.Errorf("breaks: expected the numbers of a fault and of a moment")
+	}
+	i, err := strconv.Atoi(args[at])
+	if err != nil || i < 0 || i >= limit {
+		return 0, say.Errorf("breaks: expected a number below %d", limit)
+	}
+	return i, nil
 }

@@ -10,7 +10,7 @@ type DesignRequests interface {
 	Edit(*Request) (*EditedDesign, error)
 	// verdict: runs the system in the body, a slice at a time, without recording it.
 	Verdict(*Request) (*VerdictResponse, error)
-	// breaks [I]: the faults that can be applied to the system in the body, or its text with fault I (from 0).
+	// breaks [I M]: the faults that can be applied to the system in the body, or its text with fault I at its moment M (both from 0).
 	Breaks(*Request) (*BreaksResponse, error)
 	// exercise NAME [runs | run I] [secret-bytes=N] [spec-bytes=N]: an exercise, the runs that grade a design, or the result of one.
 	// The body has the secret, the spec and the design's text, in that order. Only the lengths separate them, so no design can pass for

@@ -1032,6 +1032,7 @@ func (v *DesignBreak) Encode(w *Writer, key string) {
 	w.Open(key, '{')
 	w.String(`"box":`, v.Box)
 	w.String(`"title":`, v.Title)
+	w.Int(`"moments":`, int64(v.Moments))
 	w.Close('}')
 }
 

@@ -74,6 +74,7 @@ type DesignBreaks struct {
 
 // A DesignBreak is one of the grader's faults.
 type DesignBreak struct {
-	Box   string `json:"box"`
-	Title string `json:"title"`
+	Box     string `json:"box"`
+	Title   string `json:"title"`
+	Moments int    `json:"moments"` // at how many it can be tried
 }

@@ -1,6 +1,7 @@
 package drawtest
 
 import (
+	"os"
 	"regexp"
 	"strings"
 	"testing"
@@ -10,14 +11,8 @@ import (
 	"quorumlab/web/tests/internal/testkit"
 )
 
-func TestTheHeadlineRanksDesignsByWhatOtherFaultsDoToData(t *testing.T) {
-	t.Parallel()
-	const (
-		queued = "keys 20; add rabbitmq; connect api jobs send; add service; connect jobs worker consume; add transactions; connect worker db "
-		outage = "; incident crash api.1 10s 4s"
-		trying = ` Trying other faults…$`
-		twice  = `^failed \| If worker crashes after the commit call to db, 1 request takes effect twice\. Without that fault: `
-	)
+// swept tries the faults whose title matches a pattern, at up to that many moments, and returns the lines of design-sweep.ts.
+func swept(t *testing.T, text, titles string, moments int) (before, after, order string) {
 	bridge := composed.Bridge()
 	verdict := func(text string) string {
 		response := `{"more":true}`
@@ -26,6 +21,50 @@ func TestTheHeadlineRanksDesignsByWhatOtherFaultsDoToData(t *testing.T) {
 		}
 		return response
 	}
+	faults, err := exercise.Breaks(text)
+	if err != nil {
+		t.Fatal(err)
+	}
+	args := []string{verdict(text)}
+	for _, fault := range faults {
+		if !regexp.MustCompile(titles).MatchString(fault.Title) {
+			continue
+		}
+		var verdicts []string
+		for _, moment := range fault.Moments[:moments] {
+			broken, err := fault.Text(moment)
+			if err != nil {
+				t.Fatal(err)
+			}
+			verdicts = append(verdicts, verdict(broken))
+		}
+		args = append(args, fault.Title, "["+strings.Join(verdicts, ",")+"]")
+	}
+	lines := strings.Split(string(testkit.Node(t, "design-sweep.ts", args...)), "\n")
+	return lines[0], lines[1], lines[2]
+}
+
+func TestAFaultIsTriedAtLaterMomentsUntilItDoesHarm(t *testing.T) {
+	t.Parallel()
+	text, err := os.ReadFile("../../../protocols/compose/exercise/testdata/designs/profile-inval.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	// A restart does no harm at any moment. A partition does at its second, once the cache is warm.
+	_, after, order := swept(t, string(text), "cache restarts|cache is unreachable", 3)
+	if !regexp.MustCompile(`^failed \| If cache is unreachable for 2 s, \d+ reads? miss`).MatchString(after) || order != "00112 | 01" {
+		t.Errorf("got\n%s\n%s", after, order)
+	}
+}
+
+func TestTheHeadlineRanksDesignsByWhatOtherFaultsDoToData(t *testing.T) {
+	t.Parallel()
+	const (
+		queued = "keys 20; add rabbitmq; connect api jobs send; add service; connect jobs worker consume; add transactions; connect worker db "
+		outage = "; incident crash api.1 10s 4s"
+		trying = ` Trying other faults…$`
+		twice  = `^failed \| If worker crashes after the commit call to db, 1 request takes effect twice\. Without that fault: `
+	)
 	for _, c := range []struct{ gestures, before, after string }{
 		{queued + "count", `^passed \| All 5 targets are met\.` + trying, twice + `All 5 targets are met\.$`},
 		{queued + "count-once", `^passed \| All 5 targets are met\.` + trying, `^passed \| All 5 targets are met\. \d+ other faults did no harm to data\.$`},
@@ -35,19 +74,7 @@ func TestTheHeadlineRanksDesignsByWhatOtherFaultsDoToData(t *testing.T) {
 		{"set api instances 2", trying, `could not be fully checked\.$`},
 	} {
 		text := strings.ReplaceAll(built(t, "use", c.gestures), "every=exp(25ms)", "every=exp(200ms)")
-		faults, err := exercise.Breaks(text)
-		if err != nil {
-			t.Fatal(err)
-		}
-		args := []string{verdict(text)}
-		for _, fault := range faults {
-			broken, err := fault.Text()
-			if err != nil {
-				t.Fatal(err)
-			}
-			args = append(args, fault.Title, verdict(broken))
-		}
-		before, after, _ := strings.Cut(strings.TrimSuffix(string(testkit.Node(t, "design-sweep.ts", args...)), "\n"), "\n")
+		before, after, _ := swept(t, text, "", 1)
 		if !regexp.MustCompile(c.before).MatchString(before) || !regexp.MustCompile(c.after).MatchString(after) {
 			t.Errorf("%s: got\n%s\n%s\nwant\n%s\n%s", c.gestures, before, after, c.before, c.after)
 		}

@@ -77,7 +77,7 @@ func TestTheHeadlinePrefersEachSoundDesignToItsNaiveForm(t *testing.T) {
 		{saved("hidden-loss"), `^failed \| harm \| \d+ of \d+ confirmed set-role requests were not stored`},
 		{strings.Replace(saved("hidden-loss"), "value=$id", "value=admin", 1), `^warning \| .*db lost acknowledged writes`},
 		{built(t, "register", quorum+`write; target 0 "double-booked = 0"`), `^failed \| harm \| \d+ keys were confirmed to more`},
-		{built(t, "register", quorum+"write"+cacheLock), `^failed \| harm \| \d+ keys were confirmed to more .* All register requests failed`},
+		{built(t, "register", quorum+"write"+cacheLock), `^failed \| harm \| \d+ of \d+ confirmed register requests were not stored\. All register requests failed`},
 		{built(t, "edit", quorum+`write; target 0 "double-booked >= 0"`), healthy + "$"},
 		{built(t, "like", sql+"count"+retries), `^failed \| harm \| \d+ of \d+ like requests took effect more than once`},
 		{built(t, "like", sql+"count-once"+retries), healthy + "$"},

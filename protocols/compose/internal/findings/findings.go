@@ -13,6 +13,9 @@
 // both are confirmed. [Run.SharedKeys] finds two holds on one slot with no release between them. The check makes them exclusive, so
 // that is a double booking; without the check it could be an update. [Run.Writes] finds confirmed writes that were not stored, and
 // [Run.StaleReads] finds reads that missed a write which was confirmed before they began.
+//
+// If o1 pauses after its check and times out, only o2 is confirmed, and o1 overwrites it when it resumes. No key is shared then, but
+// [Run.Writes] finds that o2 was not stored.
 package findings
 
 import (

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"quorumlab/protocols/compose/internal/machine"
-	"quorumlab/protocols/compose/internal/parts"
 	"quorumlab/protocols/compose/internal/plan"
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/order"
@@ -146,7 +145,7 @@ func (r *Run) sharedKey(first, second *hold) SharedKey {
 
 // Writes are the confirmed requests that are not stored under their key, although the audit may find the key.
 type Writes struct {
-	Dropped   []Finding // they never took effect, or the store lost them before a later write replaced them
+	Dropped   []Finding // they never took effect, the store lost them, or a write that is no later update replaced them
 	Waiting   []Finding // a queue or a handler still held them
 	Unchecked int
 }
@@ -198,10 +197,12 @@ func (r *Run) judgeWrite(l ledger, h *hold, erased bool, all *Writes) bool {
 		all.Unchecked++
 	case !h.tried:
 		drop("it never reached " + where + ", which has " + engine.Plain(seen.Value) + " under " + h.key)
-	case r.cannotReplace(l, h, seen.Value):
-		drop(where + " has " + engine.Plain(seen.Value) + " under " + h.key + ", which is no later update")
 	default:
-		return false
+		how := r.displacement(l, h, seen.Value)
+		if how == "" {
+			return false
+		}
+		drop(how)
 	}
 	return true
 }
@@ -222,22 +223,6 @@ func (r *Run) sighting(h *hold) *machine.Sighting {
 
 func (r *Run) appliedByAnother(l ledger, h *hold) bool {
 	return slices.ContainsFunc(l[h.slot], func(w *machine.Write) bool { return w.Op != h.Op && w.Result == machine.Applied })
-}
-
-// cannotReplace reports whether a value that the audit found in a write's place is no legitimate successor: it is another claim, or its
-// request was confirmed before this one began. Requests that overlap may take effect in either order, and one that failed at any time.
-func (r *Run) cannotReplace(l ledger, h *hold, value string) bool {
-	const never = engine.Time(1<<63 - 1)
-	ops := machine.RequestsIn(value)
-	if len(ops) != 1 || r.byOp[ops[0]] == nil || r.released(l, h.slot, h.step, h.start, never) {
-		return false
-	}
-	other := r.byOp[ops[0]]
-	overwrites := func(w *machine.Write) bool { return r.step(w).Place == h.Place && r.step(w).Access != parts.Claims }
-	if !slices.ContainsFunc(other.writes, overwrites) {
-		return true
-	}
-	return other.confirmed() && other.End < h.Start
 }
 
 // Unaudited lists the routes that have had a request with lasting effects confirmed, but no audit.

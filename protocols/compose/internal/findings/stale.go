@@ -73,12 +73,12 @@ func (f *freshness) judge(q *request, place plan.Place) (stale *Finding) {
 }
 
 // missed returns the last write that a read should have seen instead of a value, or nil. Writes that overlap may take effect in either
-// order, and one that failed at any time. A value that is no request's ID has no known age.
+// order. A value that is no request's ID has no known age.
 func (f *freshness) missed(read *request, at slot, value string) *hold {
 	var seen *engine.Op
 	if value != "" {
 		ids := machine.RequestsIn(value)
-		if len(ids) != 1 || f.byOp[ids[0]] == nil || !f.byOp[ids[0]].confirmed() || f.ops[ids[0]] == nil {
+		if len(ids) != 1 || f.byOp[ids[0]] == nil || f.ops[ids[0]] == nil {
 			return nil
 		}
 		seen = f.ops[ids[0]]
@@ -94,7 +94,7 @@ func (f *freshness) missed(read *request, at slot, value string) *hold {
 			}
 		case h.result != machine.Applied && (h.step.HoldsAlone() || h.result == machine.Skipped):
 			// It was not to replace the value, and counts as a dropped write.
-		case seen.Return < write.Call:
+		case seen.Return < write.Call || f.FailedBefore(seen.ID, write.ID):
 			return h
 		}
 	}

@@ -46,7 +46,7 @@ type Hold uint8
 const (
 	NoHold      Hold = iota
 	Replaceable      // a later request may overwrite the value
-	Exclusive        // the key is meant for one request: the call is a claim, or some read Checks its Place
+	Exclusive        // the key is meant for one request: the call is a claim, or a read on its route Checks its Place
 	IfGranted        // exclusive too, but the handler deals with a claim that is denied, so only one that succeeds counts
 )
 
@@ -92,14 +92,28 @@ func (p *Plan) traceKeys() {
 			s.Place = c.Place
 		}
 	}
+	p.traceRoutes()
 	for _, s := range p.Steps {
-		checksPlace := func(read *Step) bool { return read.Purpose == Checks && read.Place == s.Place }
-		if s.Hold == Replaceable && slices.ContainsFunc(p.Steps, checksPlace) {
+		if s.Hold == Replaceable && p.isChecked(s) {
 			s.Hold = Exclusive
 		}
 	}
-	p.traceRoutes()
 	p.traceReads()
+}
+
+// isChecked reports whether a route that makes a write also Checks its Place. Another route's write, as when a user edits what they have
+// registered, is an update. If no route is known to lead to the write, any check counts.
+func (p *Plan) isChecked(write *Step) bool {
+	var calls []*Step
+	for _, route := range p.Steps {
+		if route.Reach != nil && slices.Contains(route.Reach.Calls, write) {
+			calls = append(calls, route.Reach.Calls...)
+		}
+	}
+	if calls == nil {
+		calls = p.Steps
+	}
+	return slices.ContainsFunc(calls, func(read *Step) bool { return read.Purpose == Checks && read.Place == write.Place })
 }
 
 // A branch is a block of a statement.
@@ -164,6 +178,8 @@ func (s *Step) hold(test *Step, around []branch) Hold {
 	case !s.storesValue() || s.Place.Key == "":
 		return NoHold
 	case slices.ContainsFunc(s.Variables, isForeign): // it stores what it has read, and not the request's own value
+		return NoHold
+	case slices.Contains(s.Variables, "token") && !s.Signed(): // a fence, which each holder of the lock raises in turn
 		return NoHold
 	case s.Access == parts.Overwrites && volatile && !s.Signed(): // it fills a cache
 		return NoHold

@@ -2,7 +2,7 @@
 
 /** DesignRequests are about a system's text, and need no session. The modules system and system-raft handle them. */
 export interface DesignRequests {
-  /** breaks [I]: the faults that can be applied to the system in the body, or its text with fault I (from 0). */
+  /** breaks [I M]: the faults that can be applied to the system in the body, or its text with fault I at its moment M (both from 0). */
   breaks: BreaksResponse;
   /** describe: what the canvas shows of the system in the body. */
   describe: DesignDescription;
@@ -748,6 +748,8 @@ export interface DesignBreach {
 export interface DesignBreak {
   box: string;
   title: string;
+  /** at how many it can be tried */
+  moments: number;
 }
 
 export interface DesignBreaks {

@@ -46,3 +46,4 @@ export const unaudited = (n: number, all: number): string => (
   n === all ? `${many(all, "other fault")} could not be fully checked.` : `No harm was found under ${all} other faults; ${n} could not be fully checked.`
 );
 export const tried = (done: number, all: number): string => `${done} of ${all} tried`;
+export const triedAgain = (done: number, all: number, round: number): string => `round ${round}: ${done} of ${all}`;

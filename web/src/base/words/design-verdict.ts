@@ -1,6 +1,7 @@
 // Text of the canvas's verdict, the followed request, and "Break each box in turn".
 
 import { hms, number } from "./numbers";
+import { countTitle } from "./system";
 
 export enum Words {
   running = "Running the design…",
@@ -42,7 +43,7 @@ export enum Words {
   follow = "Follow",
   replaying = "Replaying the run…",
   breakEach = "Break each box in turn",
-  breaksHelp = "Each fault replaces the design’s own incidents.",
+  breaksHelp = "Each fault replaces the design’s own incidents. Its row shows the worst of several moments.",
   nothingToBreak = "No request reaches a box yet.",
   stop = "Stop",
   watch = "Watch",
@@ -108,12 +109,8 @@ export const continuing = ([figure, rest]: Sentence): Sentence => [figure.replac
 export const refunded = (n: number): string => `${many(n, "charge")} ${were(n)} refunded.`;
 export const score = (met: number, all: number): string => `${met} of ${many(all, "target")} met`;
 
-const labels: Readonly<Record<string, string>> = {
-  lost: "Lost", duplicated: "Took effect twice", stale: "Stale reads", applied: "Failed, but took effect", waiting: "Still waiting", unchecked: "Not audited",
-  partial: "Partly applied", success: "Availability", cost: "Cost", availability: "Availability", outage: "Longest outage", refused: "Refused",
-  "dropped-writes": "Confirmed, but not stored", "double-booked": "Keys confirmed twice", overwritten: "Keys overwritten", "empty-reads": "Reads that found nothing",
-};
-export const label = (name: string): string => labels[name] ?? name;
+const targetLabels: Readonly<Record<string, string>> = { success: "Availability", cost: "Cost", availability: "Availability", outage: "Longest outage" };
+export const label = (name: string): string => targetLabels[name] ?? countTitle(name);
 
 const briefly: Readonly<Record<string, string>> = {
   partial: "partly applied", applied: "failed but took effect", waiting: "still waiting", unchecked: "not audited", "dropped-writes": "not stored",

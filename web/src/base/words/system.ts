@@ -24,7 +24,7 @@ export enum Words {
 const titles: Readonly<Record<string, string>> = {
   lost: "Lost", duplicated: "Duplicated", stale: "Stale reads", applied: "Failed, but took effect", waiting: "Still waiting", unchecked: "Not audited", failed: "Failed",
   "dropped-writes": "Confirmed, but not stored", "double-booked": "Keys confirmed twice", overwritten: "Keys overwritten",
-  "empty-reads": "Reads that found nothing", refused: "Refused",
+  partial: "Partly applied", "empty-reads": "Reads that found nothing", refused: "Refused",
 };
 
 export const countTitle = (name: string): string => titles[name] ?? name;
@@ -39,6 +39,7 @@ export const followOne = (count: string, route: string): string => {
   const noun = count === "stale" ? "read" : route === "" || route === "request" ? "request" : `${route} request`;
   const others: Readonly<Record<string, string>> = {
     "dropped-writes": "Follow a write that was not stored", "double-booked": "Follow a double booking", "empty-reads": "Follow a read that found nothing",
+    partial: "Follow a partly applied request",
   };
   if (others[count]) return others[count];
   return count === "applied" ? `Follow a failed ${noun} that took effect` : `Follow a ${count} ${noun}`;

@@ -3,14 +3,14 @@
 import type { DesignVerdict } from "../../../base/bridge/schema";
 import { batch, computed, effect, signal, type ReadonlySignal } from "@preact/signals-core";
 import { h } from "../../../base/dom/dom";
-import { tried, Words as SweepWords } from "../../../base/words/design-sweep";
+import { tried, triedAgain, Words as SweepWords } from "../../../base/words/design-sweep";
 import * as Say from "../../../base/words/design-verdict";
 import { Words } from "../../../base/words/design-verdict";
 import type { Design } from "../design";
 import { button, type Content } from "../dom";
 import { breakageOf } from "./finding";
 import { headlineOf, type Headline } from "./headline";
-import { needsSweep, reportedFault, withSweep, type Sweep } from "./sweep";
+import { isSettled, needsSweep, nextFault, reportedFault, withSweep, type Sweep } from "./sweep";
 import { brokenText, sweep, type Break } from "./sweep-runs";
 import { link, sentence } from "./text";
 
@@ -28,6 +28,11 @@ function item({ box, title, outcome, texts }: Break, i: number): HTMLElement {
   );
 }
 
+function progressOf(rows: readonly Break[]): string {
+  const next = nextFault(rows), done = rows.filter((b) => isSettled(b) || b.tries > (next?.tries ?? 0)).length;
+  return next?.tries ? triedAgain(done, rows.length, next.tries + 1) : tried(done, rows.length);
+}
+
 export class Breaks {
   /** Undefined until the engine has listed the faults of the current design. */
   readonly #rows = signal<readonly Break[] | undefined>(undefined);
@@ -39,7 +44,7 @@ export class Breaks {
 
   readonly #state = computed((): Sweep["state"] => {
     const request = this.#request.value;
-    if (this.#rows.value?.every((b) => b.outcome)) return "finished";
+    if (this.#rows.value?.every(isSettled)) return "finished";
     if (request === "stop" || this.#error.value) return "unfinished";
     const own = this.automaticFor.value;
     return request === "start" || (own && needsSweep(own)) ? "running" : "off";
@@ -89,10 +94,10 @@ export class Breaks {
     this.#open.value = false;
   }
 
-  /** The design, with one of the faults in place of its incidents. */
+  /** The design, with one of the faults at its worst moment in place of its incidents. */
   async text(i: number): Promise<string> {
-    const design = this.design.text.peek(), texts = this.#rows.peek()?.[i]?.texts;
-    return texts?.[0] === design ? texts[1] : brokenText(design, i);
+    const design = this.design.text.peek(), row = this.#rows.peek()?.[i];
+    return row?.texts?.[0] === design ? row.texts[1] : brokenText(design, i, row?.outcome?.moment ?? 0);
   }
 
   title(i: number): string {
@@ -119,7 +124,7 @@ export class Breaks {
   section(folded: boolean): HTMLElement {
     const state = this.#state.value, rows = this.#rows.value, open = this.#open.value && !folded;
     if (state === "off") return button(Words.breakEach, { class: "ql-b verdict-wide", "data-do": "break", "data-key": "break" });
-    const progress = rows ? tried(rows.filter((b) => b.outcome).length, rows.length) : state === "running" ? SweepWords.starting : "";
+    const progress = rows ? progressOf(rows) : state === "running" ? SweepWords.starting : "";
     const toggle = link(open ? SweepWords.hide : SweepWords.show, open ? "close" : "break", { "data-key": "toggle", "aria-expanded": String(open) });
     return h("section", { class: "verdict-breaks", "data-key": "breaks", "data-state": state },
       h("header", {}, h("h3", {}, SweepWords.title), h("p", { class: "verdict-note" }, progress), toggle),

@@ -102,12 +102,11 @@ export function rowsOf(v: DesignVerdict): Row[] {
 }
 
 /**
- * The rows to show. To a reader, a write that is not stored is lost too, so "Lost 0" would contradict that count. Stale reads have no
- * target by default, so a row says that they were counted.
+ * The rows to show. "Lost 0" is shown only if the engine lists that count, as in the player. Stale reads have no target by default, so a
+ * row says that they were counted.
  */
 export function shownRows(v: DesignVerdict, rows: readonly Row[]): Row[] {
-  const misleads = (r: Row): boolean => r.name === "lost" && r.state === "met" && !r.sign && countOf(v, "dropped-writes") !== undefined;
-  const shown = rows.filter((r) => !misleads(r));
+  const shown = rows.filter((r) => r.name !== "lost" || r.state !== "met" || r.sign || v.counts.some((c) => c.name === r.name));
   const readsAreFresh = v.counts.some((c) => c.name === "stale" && !c.ids && !c.unmeasured) && !rows.some((r) => r.name === "stale");
   const fresh: Row = { line: 0, name: "stale", label: Say.label("stale"), sign: "", bound: "", state: "met", got: "0", why: "", id: "" };
   return readsAreFresh ? [fresh, ...shown] : shown;

@@ -1,16 +1,16 @@
-// Runs a design under each of the grader's faults. See protocols/compose/exercise/breaks.go. It uses the pool and not the page's worker,
+// Runs a design under each of the grader's faults, at several moments. See protocols/compose/exercise/breaks.go. It uses the pool and not the page's worker,
 // since aiming a fault is one long request, which an edit would have to wait for.
 
 import type { DesignBreaks, DesignVerdict, TextResponse } from "../../../base/bridge/schema";
 import type { Pool, ReservedWorker } from "../../../model/engine/pool";
 import { Words } from "../../../base/words/design-verdict";
-import { outcomeOf, type Fault } from "./sweep";
+import { afterTry, nextFault, outcomeOf, type Fault, type Outcome } from "./sweep";
 import { sentence } from "./text";
 
 export interface Break extends Fault {
   readonly box: string;
-  /** The design that was tried, and the same with this fault. */
-  readonly texts?: readonly [design: string, broken: string];
+  /** The design that was tried, and the same with this fault at its worst moment. */
+  readonly texts?: readonly [design: string, broken: string] | undefined;
 }
 
 async function poolOf(design: string): Promise<Pool> {
@@ -18,10 +18,10 @@ async function poolOf(design: string): Promise<Pool> {
   return systemPoolOf(design);
 }
 
-/** The design, with fault i in place of its incidents. */
-export async function brokenText(design: string, i: number): Promise<string> {
+/** The design, with fault i at one of its moments in place of its incidents. */
+export async function brokenText(design: string, i: number, moment: number): Promise<string> {
   const pool = await poolOf(design);
-  return ((await pool.ask(`breaks ${i}\n${design}`)) as TextResponse).text;
+  return ((await pool.ask(`breaks ${i} ${moment}\n${design}`)) as TextResponse).text;
 }
 
 async function verdictIn(worker: ReservedWorker, text: string): Promise<DesignVerdict> {
@@ -31,30 +31,31 @@ async function verdictIn(worker: ReservedWorker, text: string): Promise<DesignVe
   }
 }
 
-async function tried(worker: ReservedWorker, design: string, fault: Break, i: number): Promise<Break> {
+/** Runs a fault at its next moment. */
+async function runOf(worker: ReservedWorker, design: string, fault: Break, i: number): Promise<[Outcome, Break["texts"]]> {
   try {
-    const { text } = (await worker.ask(`breaks ${i}\n${design}`)) as TextResponse;
-    return { ...fault, texts: [design, text], outcome: outcomeOf(await verdictIn(worker, text)) };
+    const { text } = (await worker.ask(`breaks ${i} ${fault.tries}\n${design}`)) as TextResponse;
+    return [outcomeOf(await verdictIn(worker, text)), [design, text]];
   } catch (e) {
     const text = sentence((e as Error).message || Words.unmeasured);
-    return { ...fault, outcome: { finding: { state: "unmeasured", text }, audited: false } };
+    return [{ finding: { state: "unmeasured", text }, audited: false }, undefined];
   }
 }
 
-/** Tries the faults that have no outcome yet, and reports all after each. Aborting terminates the worker, and rejects. */
+/** Tries the faults that are not settled yet, and reports all after each run. Aborting terminates the worker, and rejects. */
 export async function sweep(design: string, known: readonly Break[] | undefined, signal: AbortSignal, report: (all: readonly Break[]) => void): Promise<void> {
   const pool = await poolOf(design);
   signal.throwIfAborted();
   const worker = pool.keep();
   signal.addEventListener("abort", () => worker.end());
   try {
-    let all: readonly Break[] = known ?? ((await worker.ask(`breaks\n${design}`)) as DesignBreaks).breaks;
+    let all: readonly Break[] = known ?? ((await worker.ask(`breaks\n${design}`)) as DesignBreaks).breaks.map((b) => ({ ...b, tries: 0 }));
     report(all);
-    for (const [i, fault] of all.entries()) {
-      if (fault.outcome) continue;
-      const result = await tried(worker, design, fault, i);
+    for (let fault; (fault = nextFault(all)); ) {
+      const i = all.indexOf(fault), [outcome, texts] = await runOf(worker, design, fault, i);
       signal.throwIfAborted();
-      all = all.map((other) => (other === fault ? result : other));
+      const result = afterTry(fault, outcome), isWorst = result.outcome?.moment === fault.tries;
+      all = all.map((other, j) => (j !== i ? other : isWorst ? { ...result, texts } : result));
       report(all);
     }
   } finally {

@@ -25,8 +25,11 @@ export interface Outcome {
 
 export interface Fault {
   readonly title: string;
-  /** Undefined until it has been tried. */
-  readonly outcome?: Outcome;
+  /** At how many moments it can be tried, and at how many it has been. */
+  readonly moments: number;
+  readonly tries: number;
+  /** The worst so far, and the first moment that had it. Undefined until it has been tried. */
+  readonly outcome?: Outcome & { readonly moment: number };
 }
 
 export interface Sweep {
@@ -58,6 +61,25 @@ export function outcomeOf(v: DesignVerdict): Outcome {
   const hasGaps = isLate || Boolean(v.unaudited?.length) || v.counts.some((c) => c.unmeasured || (c.ids && c.name === "unchecked"));
   return { finding, harm: harmOf(v, finding), audited: v.chart.auditAt > 0 && finding.state !== "unmeasured" && !hasGaps };
 }
+
+function severityOf({ harm, finding }: Outcome): number {
+  if (harm) return harm.tone === "failed" ? 5 : 4;
+  if (finding.state === "unmeasured") return 3;
+  return finding.outage ? 2 : Number(finding.state === "noted");
+}
+
+/** A fault after the outcome of its next moment. */
+export function afterTry<F extends Fault>(fault: F, latest: Outcome): F {
+  const { outcome: earlier, tries } = fault;
+  const worst = earlier && severityOf(earlier) >= severityOf(latest) ? earlier : { ...latest, moment: tries };
+  return { ...fault, tries: tries + 1, outcome: { ...worst, audited: latest.audited && (earlier?.audited ?? true) } };
+}
+
+/** Whether no further moment can make a fault's outcome worse. */
+export const isSettled = ({ tries, moments, outcome }: Fault): boolean => tries >= moments || outcome?.harm?.tone === "failed";
+
+/** The fault to try next. Each gets its first moment before any gets a second, so that every row has a result early. */
+export const nextFault = <F extends Fault>(faults: readonly F[]): F | undefined => faults.filter((f) => !isSettled(f)).sort((a, b) => a.tries - b.tries)[0];
 
 /** Whether a design's own run leaves it open if the design can harm data. */
 export const needsSweep = (own: DesignVerdict): boolean => own.confirmed > 0 && outcomeOf(own).harm?.tone !== "failed";
