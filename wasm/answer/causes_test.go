@@ -77,9 +77,9 @@ func TestAnEngineThatIsAlwaysGreenGetsTheFloor(t *testing.T) {
 	const raft, paxos = "cluster raft server=3 client=2\ncommand n1 campaign\nload c1 put key=x value=% every=300ms\nrun 2s\n", "cluster multi-paxos\ncommand n1 campaign\nrun 1s\n"
 	for lines, want := range map[string]string{
 		raft + "crash n3":                            "good: Fine.",
-		raft + "hold to=c1":                          "degraded: c1 has had no response for .* Messages to c1 are held back",
+		raft + "hold to=c1":                          "degraded: One of c1.s requests has been waiting .* Messages to c1 are held back",
 		raft + "hold to=c1\nrun 2s\nrelease":         "good: Fine.",
-		raft + "manual n2 on\nrun 1ms\nmanual n3 on": "degraded: c1 .* n2 is driven by hand.* n3 is driven by hand",
+		raft + "manual n2 on\nrun 1ms\nmanual n3 on": "degraded: One of .* n2 is driven by hand.* n3 is driven by hand",
 		raft + "pause c1":                            "good: Fine.",
 		raft + "isolate c2":                          "good: Fine.",
 		raft + "isolate c1\nrun 1s\nmanual c1 on":    "good: Fine.",

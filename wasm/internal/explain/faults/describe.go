@@ -150,6 +150,7 @@ func link(line string) string {
 		if d, err := engine.ParseDuration(latency); err == nil {
 			latency = d.Readable()
 		}
+		latency = strings.Replace(latency, "..", " to ", 1)
 		return name + " now takes " + latency + " to deliver " + messages
 	}
 	return name + " changes"

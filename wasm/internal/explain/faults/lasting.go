@@ -62,12 +62,14 @@ func (r *Run) Lasts(fault int, at engine.Time) bool {
 	return c.repairedAt > at || slices.ContainsFunc(c.open, func(line string) bool { return !c.expired(line, at) })
 }
 
-// Over reports whether the fault with an index is known to have ended by a time. Nothing is known to end a setting, a new node or an
-// operator's command.
+// Over reports whether the fault with an index has ended by a time. A single command has, once it was given. Nothing is known to end a
+// setting, a new node or a load without a limit.
 func (r *Run) Over(fault int, at engine.Time) bool {
 	c := &r.Changes[fault]
-	load, repeats := c.Command.(sim.Load)
-	canEnd := c.Request && (!repeats || 0 < load.Until && load.Until < at) || slices.ContainsFunc(c.Lines, lasts) || slices.ContainsFunc(c.Lines, isBrief)
+	if load, repeats := c.Command.(sim.Load); repeats {
+		return 0 < load.Until && load.Until < at
+	}
+	canEnd := slices.ContainsFunc(c.Lines, lasts) || slices.ContainsFunc(c.Lines, isBrief)
 	return canEnd && c.At < at && !r.Lasts(fault, at)
 }
 
@@ -88,9 +90,9 @@ func lasts(line string) bool {
 	return slices.Contains([]string{"crash", "lose", "remove", "pause", "cut", "isolate", "partition", "hold", "slow", "skew", "link", "fail", "manual"}, verbOf(line))
 }
 
-// isBrief reports whether a line concerns one message, timer or decision, or only chance.
+// isBrief reports whether a line concerns one command, message, timer or decision, or only chance.
 func isBrief(line string) bool {
-	return slices.Contains([]string{"drop", "duplicate", "delay", "deliver", "fire", "decide", "choose", "reseed"}, verbOf(line))
+	return slices.Contains([]string{"command", "drop", "duplicate", "delay", "deliver", "fire", "decide", "choose", "reseed"}, verbOf(line))
 }
 
 // endedBy reports whether one of some later lines ends a fault. isRepair says that they all restore something.

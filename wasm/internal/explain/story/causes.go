@@ -30,8 +30,9 @@ func selections(run *faults.Run) (all causes) {
 }
 
 // findCauses returns the changes among all that an outcome needs. rerun plays the run with only some of them. If it has no result yet,
-// then neither has findCauses, which asks the same questions again on its next call.
-func findCauses(all causes, rerun func(selection) (likeness, bool)) (found causes, done bool) {
+// then neither has findCauses, which asks the same questions again on its next call. If every rerun has other faults
+// too, the same label without any of these doesn't show that they are needless.
+func findCauses(all causes, hasOthers bool, rerun func(selection) (likeness, bool)) (found causes, done bool) {
 	done = true
 	compare := func(kept selection) (l likeness) {
 		if done {
@@ -39,7 +40,7 @@ func findCauses(all causes, rerun func(selection) (likeness, bool)) (found cause
 		}
 		return l
 	}
-	found.faults = neededFaults(all, func(faults selection) likeness { return compare(faults.and(all.repairs)) })
+	found.faults = neededFaults(all, hasOthers, func(faults selection) likeness { return compare(faults.and(all.repairs)) })
 	if found.faults == none {
 		found.unnoticed = compare(all.repairs).unnoticed
 		return found, done
@@ -66,7 +67,7 @@ func findCauses(all causes, rerun func(selection) (likeness, bool)) (found cause
 
 // neededFaults drops faults for as long as the others still tell the run's story. Where either of two would do, it keeps
 // the one that the engine's exact words and times depend on more, or else the earlier one. compare plays some faults with all repairs.
-func neededFaults(all causes, compare func(faults selection) likeness) selection {
+func neededFaults(all causes, hasOthers bool, compare func(faults selection) likeness) selection {
 	var order []int   // in which to drop them
 	decisive := false // without one of the faults, the whole run has another label
 	without := map[int]likeness{}
@@ -93,7 +94,7 @@ func neededFaults(all causes, compare func(faults selection) likeness) selection
 		}
 		return l.same && lost == 0
 	}
-	if !decisive && compare(none).same {
+	if !decisive && !hasOthers && compare(none).same {
 		return none
 	}
 	needed := all.faults

@@ -37,17 +37,25 @@ func (q *inquiry) background() selection {
 // one.
 func (q *inquiry) search(limit int) (found causes, done bool) {
 	background := q.background()
-	if background != none {
+	if background.but(q.all.repairs) != none {
 		l, done := q.rerun(trial{background.and(q.all.repairs), background}, limit)
 		if !done {
 			return causes{}, false
 		}
-		if l.same {
-			background = none
+		if !l.same || l.lacksStep() {
+			if found, done = q.searchBeside(background, limit); !done || found.faults != none {
+				return found, done
+			}
 		}
 	}
+	return q.searchBeside(none, limit)
+}
+
+func (q *inquiry) searchBeside(background selection, limit int) (found causes, done bool) {
 	suspects := causes{faults: q.all.faults.but(background), repairs: q.all.repairs.but(background), latest: q.all.latest.but(background)}
-	return findCauses(suspects, func(kept selection) (likeness, bool) { return q.rerun(trial{kept.and(background), background}, limit) })
+	return findCauses(suspects, background != none, func(kept selection) (likeness, bool) {
+		return q.rerun(trial{kept.and(background), background}, limit)
+	})
 }
 
 // isOlder reports whether a rerun's card tells a recovery that began well before the episode, such as the failover before the last.

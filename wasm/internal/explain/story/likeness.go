@@ -25,6 +25,7 @@ type parts uint64
 const (
 	titlePart parts = 1 << iota
 	countersPart
+	victimPart    // a node that the fault hit
 	firstStepPart // the engine's other steps follow
 )
 
@@ -40,6 +41,16 @@ type likeness struct {
 	steps     int           // how many of its steps, at the same times
 }
 
+// lacksStep reports whether the rerun lacks more than a counter's value.
+func (l likeness) lacksStep() bool {
+	for _, missing := range l.missing { // order: any will do
+		if missing&^countersPart != 0 {
+			return true
+		}
+	}
+	return false
+}
+
 func (l likeness) closerThan(other likeness) bool {
 	return cmp.Or(l.sentences-other.sentences, l.steps-other.steps) > 0
 }
@@ -48,6 +59,7 @@ func (l likeness) closerThan(other likeness) bool {
 type retelling struct {
 	own, rerun *engine.Answer
 	run        *faults.Run
+	names      phrase.Names
 	suspects   selection // the faults that can be blamed
 	kept       selection // those of them that the rerun has
 	jitter     engine.Time
@@ -64,7 +76,7 @@ func (r retelling) likeness() likeness {
 			l.missing[i] = countersPart
 		}
 		if r.suspects.has(i) && r.concurrent(i) {
-			l.missing[i] |= r.missingTitle(i) | r.missingSteps(i)
+			l.missing[i] |= r.missingTitle(i) | r.missingSteps(i) | r.missingVictim(i)
 		}
 	}
 	theirs := sentencesOf(r.rerun)
@@ -151,6 +163,25 @@ func (r retelling) missingTitle(fault int) parts {
 	alike := slices.EqualFunc(wordsOf(r.own.Title), wordsOf(r.rerun.Title), r.alike)
 	if !alike && !r.onlyRewords(fault) || !r.sameNodes() && r.tellsOfVictim(fault) || r.changesTally() || r.countsFrom(fault) {
 		return titlePart
+	}
+	return 0
+}
+
+// missingVictim returns victimPart if the card tells of a node that a fault hit, and the rerun's card doesn't. Either of two
+// crashes may give the same verdict, but a card that speaks of both nodes needs both.
+func (r retelling) missingVictim(fault int) parts {
+	c := &r.run.Changes[fault]
+	if r.kept.has(fault) || r.own.Verdict == engine.Good || strings.HasPrefix(c.Lines[0], "partition ") {
+		return 0
+	}
+	own, theirs := strings.Join(sentencesOf(r.own), " "), strings.Join(sentencesOf(r.rerun), " ")
+	for _, id := range nodesIn(strings.Join(c.Lines, " ")) {
+		mentions := func(text string) bool {
+			return slices.Contains(nodesIn(text), id) || r.names[id] != "" && strings.Contains(text, r.names[id])
+		}
+		if mentions(own) && !mentions(theirs) {
+			return victimPart
+		}
 	}
 	return 0
 }
@@ -292,7 +323,7 @@ func hasDigit(word string) bool { return strings.ContainsAny(word, "0123456789")
 func sentencesOf(a *engine.Answer) []string {
 	sentences := append(strings.Split(a.Detail, ". "), a.Title)
 	for _, r := range a.Why {
-		if r.Text != "" {
+		if isMechanism(r) {
 			sentences = append(sentences, r.Text)
 		}
 	}

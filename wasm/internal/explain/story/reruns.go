@@ -7,6 +7,7 @@ import (
 	"quorumlab/protocols/sim"
 	"quorumlab/wasm/internal/explain/effort"
 	"quorumlab/wasm/internal/explain/faults"
+	"quorumlab/wasm/internal/explain/phrase"
 	"quorumlab/wasm/internal/explain/sandbox"
 )
 
@@ -25,6 +26,7 @@ type inquiry struct {
 	gaveUp bool
 
 	recording    *sim.Recording
+	names        phrase.Names
 	actions      []sim.Placed
 	original     *Findings
 	begin, until engine.Time // of the episode
@@ -45,7 +47,7 @@ func (t *Teller) inquiry() *inquiry {
 	}
 	p := t.head.Protocol()
 	settle := engine.Time(sandbox.Settle(p))
-	q := &inquiry{recording: t.Recording, actions: t.actions(), original: t.final, begin: episodeBegin(t.final), until: t.Until,
+	q := &inquiry{recording: t.Recording, names: t.names, actions: t.actions(), original: t.final, begin: episodeBegin(t.final), until: t.Until,
 		jitter: settle / jittersPerSettle, results: map[trial]likeness{}}
 	q.run = faults.Of(p, q.actions, t.Marks)
 	if q.all = selections(q.run); q.all.faults == none {
@@ -133,7 +135,8 @@ func (q *inquiry) compare(r *replay, tried trial) (l likeness) {
 	}
 	if own, theirs := q.original.Answer, r.findings.Answer; l.same && own != nil && theirs != nil && q.original.unserved == nil {
 		suspects := q.all.faults.but(tried.background)
-		l = retelling{own: own, rerun: theirs, run: q.run, suspects: suspects, kept: suspects.but(suspects.but(tried.kept)), jitter: q.jitter}.likeness()
+		l = retelling{own: own, rerun: theirs, run: q.run, names: q.names, suspects: suspects, kept: suspects.but(suspects.but(tried.kept)),
+			jitter: q.jitter}.likeness()
 	}
 	if q.original.stopped() { // a violated invariant gets its smallest counterexample
 		clear(l.missing)

@@ -199,7 +199,7 @@ func (u *unserved) title() string {
 	case u.failures > 0:
 		return say.Sprintf("%v's last %d requests failed", u.last.Client, u.failures)
 	}
-	return say.Sprintf("%v has had no response for %s", u.last.Client, readable(u.waited))
+	return say.Sprintf("One of %v's requests has been waiting for %s", u.last.Client, readable(u.waited))
 }
 
 // tellUnserved words the outcome of a run that its engine calls good, although a client is not served.

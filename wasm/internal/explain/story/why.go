@@ -119,9 +119,16 @@ func (t *Teller) stepAt(k sim.EventID, text string) Step {
 // describe says what happens at an event. An action is told as the fault, repair or incident that it belongs to, or else with the others
 // of its moment.
 func (t *Teller) describe(k sim.EventID) string {
-	if c, _ := t.changeAt(t.inquiry().run, k); c != nil && c.At == t.timeOf(k) {
+	switch c, whole := t.changeAt(t.inquiry().run, k); {
+	case c != nil && c.At == t.timeOf(k):
 		return faults.Describe([]*faults.Change{c})
+	case c != nil && whole:
+		return t.describeMoment(k) + ", as set up at " + readable(c.At)
 	}
+	return t.describeMoment(k)
+}
+
+func (t *Teller) describeMoment(k sim.EventID) string {
 	for i := range t.scan.candidates {
 		if c := &t.scan.candidates[i]; slices.Contains(c.events, k) {
 			if c.describeActions(t.Last); c.Title != "" {
