@@ -167,19 +167,19 @@ func (r retelling) missingTitle(fault int) parts {
 	return 0
 }
 
-// missingVictim returns victimPart if the card tells of a node that a fault hit, and the rerun's card doesn't. Either of two
+// missingVictim returns victimPart if a step tells of a node that a fault hit, and none of the rerun's does. Either of two
 // crashes may give the same verdict, but a card that speaks of both nodes needs both.
 func (r retelling) missingVictim(fault int) parts {
 	c := &r.run.Changes[fault]
 	if r.kept.has(fault) || r.own.Verdict == engine.Good || strings.HasPrefix(c.Lines[0], "partition ") {
 		return 0
 	}
-	own, theirs := strings.Join(sentencesOf(r.own), " "), strings.Join(sentencesOf(r.rerun), " ")
 	for _, id := range nodesIn(strings.Join(c.Lines, " ")) {
-		mentions := func(text string) bool {
-			return slices.Contains(nodesIn(text), id) || r.names[id] != "" && strings.Contains(text, r.names[id])
+		mentions := func(step engine.Reason) bool {
+			named := slices.Contains(nodesIn(step.Text), id) || r.names[id] != "" && strings.Contains(step.Text, r.names[id])
+			return named && isMechanism(step)
 		}
-		if mentions(own) && !mentions(theirs) {
+		if slices.ContainsFunc(r.own.Why, mentions) && !slices.ContainsFunc(r.rerun.Why, mentions) {
 			return victimPart
 		}
 	}
