@@ -81,10 +81,22 @@ func (o *oracle) judgeCauses(card *outcome) (flaws []flaw) {
 	}
 	for i, m := range o.moves {
 		if troubled && a.blamed.has(i) && needless(a, i) { // without trouble, a step may say how the cluster rode out a fault
+			if !o.exact && o.tellsOlderEpisode(a, i) {
+				flaws = append(flaws, flawed(lookAlike, "without %v, the card has the same title for an earlier fault", m)...)
+				continue
+			}
 			return append(flaws, flawed(causeNeedless, "the card is the same without %v", m)...)
 		}
 	}
 	return flaws
+}
+
+// tellsOlderEpisode reports whether a green card tells only what followed a move, while without that move it tells something that began
+// well before. The titles can be the same, as after two failovers, but the card is right to name the move.
+func (o *oracle) tellsOlderEpisode(a account, move int) bool {
+	at, without := o.moves[move].At, o.with(o.faults.without(move)).answer
+	earlier := func(r engine.Reason) bool { return r.Text != "" && r.Moment.Event > 0 && r.Moment.At < at-o.settle/5 }
+	return o.own().answer.Verdict == engine.Good && a.mechanism >= at && slices.ContainsFunc(without.Why, earlier)
 }
 
 // old finds blame on a fault that was repaired long before anything that the card tells. Harm can have causes of any age.

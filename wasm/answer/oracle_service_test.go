@@ -168,7 +168,7 @@ func (o *oracle) judgeService(card *outcome) []flaw {
 	switch own := o.own(); {
 	case card.Verdict == "good":
 		return o.judgeGreen()
-	case card.Label == notServed && o.neglectIn(own).none() && o.neglectAgainst(own, 0).none():
+	case card.Label == notServed && o.serverRuns() && o.neglectIn(own).none() && o.neglectAgainst(own, 0).none():
 		return flawed(falseAlarm, "the clients are served: %s", o.futureOf(own))
 	case o.exact && card.Verdict == "degraded" && own.harm.worst() < 0 && o.onlyStopsClients() && o.with(0).answer.Verdict == engine.Good:
 		acked := func(s *service) bool { return s.soon.acked > 0 }
@@ -179,13 +179,16 @@ func (o *oracle) judgeService(card *outcome) []flaw {
 	return nil
 }
 
+func (o *oracle) serverRuns() bool {
+	return slices.ContainsFunc(o.run.Head().Snapshot(nil).Members, func(m engine.Member) bool { return !m.Outside && !m.Down && !m.Paused })
+}
+
 func (o *oracle) judgeGreen() []flaw {
 	own := o.own()
-	serverRuns := slices.ContainsFunc(o.run.Head().Snapshot(nil).Members, func(m engine.Member) bool { return !m.Outside && !m.Down && !m.Paused })
 	switch n := o.neglectIn(own); {
 	case own.harm.worst() >= 0:
 		return flawed(falseGreen, "the run has harm: %v", own.harm)
-	case !serverRuns:
+	case !o.serverRuns():
 		return flawed(falseGreen, "no server is running")
 	case n.waiting(), len(n.silent) > 0, o.exact && len(n.failing) > 0:
 		return flawed(falseGreen, "%s; without the faults, %s", o.futureOf(own), o.futureOf(o.with(o.loads)))

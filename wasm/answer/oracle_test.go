@@ -76,13 +76,14 @@ const (
 
 	// These don't make a card wrong.
 	abstention  flawKind = "no cause found"
+	lookAlike   flawKind = "older look-alike"
 	unprovenFix flawKind = "unproven fix"
 	missedFix   flawKind = "missed fix"
 )
 
 var (
 	wrongKinds = []flawKind{falseGreen, falseAlarm, causeOmitted, causeNeedless, causeOld, wrongDuration, falseFix}
-	shortKinds = []flawKind{abstention, unprovenFix, missedFix}
+	shortKinds = []flawKind{abstention, lookAlike, unprovenFix, missedFix}
 )
 
 type flaw struct {

@@ -3,6 +3,7 @@ package answer_test
 import (
 	"flag"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 	"sync"
@@ -21,6 +22,9 @@ const (
 	longWrongMax  = 80 // with it
 	verdictsMax   = 2  // false greens, and false alarms
 )
+
+// sampleMin is how many cards it takes to measure a rate. Fewer can only show that it is far above its target.
+const sampleMin = 500
 
 // A rating counts cards.
 type rating struct {
@@ -62,7 +66,11 @@ func TestRatesOfWrongCards(t *testing.T) {
 	rate(t, longMix, long, both)
 	t.Log("\n" + ratesTable(short, long, both))
 	limit := func(what string, n int, of *rating, perThousand int) {
-		if 1000*n > perThousand*of.cards {
+		allowed := float64(perThousand*of.cards) / 1000
+		if of.cards < sampleMin {
+			allowed += 3 * math.Sqrt(allowed) // standard deviations
+		}
+		if float64(n) > allowed {
 			t.Errorf("%s: %s; the target is at most %d in 1,000", what, of.share(n), perThousand)
 		}
 	}
