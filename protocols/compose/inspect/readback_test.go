@@ -234,7 +234,7 @@ func (r *readBack) checkStaleness(c claim) (problems []string) {
 // saysNo reports whether a client's error can be a refusal. A proxy turns each into the same status.
 func saysNo(o *sim.Op) bool {
 	failed, _ := o.Out.(machine.Failed)
-	return o.Refused() || slices.ContainsFunc([]string{"23505", "NOT_STORED", "is taken", "429", "says fail", "HTTP 500"}, func(word string) bool {
+	return o.Refused() || slices.ContainsFunc([]string{"23505", "NOT_STORED", "is taken", "429", "the handler returned an error", "HTTP 500"}, func(word string) bool {
 		return strings.Contains(failed.Reason, word)
 	})
 }
