@@ -159,8 +159,6 @@ func TestBreaksOfTheFixedExamples(t *testing.T) {
 	known := map[string][]string{
 		// It fixes the order of messages, and its archiver still stores a redelivered one twice.
 		"chat-fixed": {"archiver crashes after the commit call to history: duplicated"},
-		// A read whose refill loses the race to another responds with nothing, since the failed add clears $it.
-		"read-replicas-fixed": {"cache restarts empty: stale"},
 	}
 	files, _ := filepath.Glob("../scenarios/*-fixed.txt")
 	for _, name := range []string{"checkout-acks-all", "double-charge-idempotent", "failover-semi-sync", "outbox"} {
