@@ -1,6 +1,8 @@
 package bank
 
 import (
+	"math"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 )
@@ -11,6 +13,12 @@ func Audit() engine.Audit {
 	return engine.Audit{
 		Lost:             func(g *engine.Global, ops []engine.Op) []engine.Harm { return reconcile(g, ops).lost },
 		FailedButApplied: func(g *engine.Global, ops []engine.Op) []engine.Harm { return reconcile(g, ops).applied },
+		Keep: func(n engine.Node) any {
+			if p, ok := n.(Participant); ok {
+				return p.Kept().self.anew
+			}
+			return nil
+		},
 	}
 }
 
@@ -20,33 +28,61 @@ type reconciliation struct {
 	reported      map[engine.OpID]bool
 }
 
-// reconcile compares each participant's total with the acknowledged transactions, because participants forget outcomes. A pending or
-// in-doubt transaction may have committed or aborted. A remaining gap is attributed to the newest transaction of exactly that size, or
-// else to the newest committed ones that fit it. The count is a lower bound: losses that cancel out at every participant go unnoticed,
-// unless its disk is lost entirely.
-func reconcile(g *engine.Global, ops []engine.Op) *reconciliation {
+// reconcile counts every transaction that was acknowledged before one of its participants restarted without a disk. For the later ones
+// it compares each participant's total with the acknowledged transactions, because participants forget outcomes. A pending or in-doubt
+// transaction may have committed or aborted. A remaining gap is attributed to the newest transaction of exactly that size, or else to
+// the newest committed ones that fit it. That part of the count is a lower bound, because losses can cancel out.
+func reconcile(g *engine.Global, all []engine.Op) *reconciliation {
 	r := &reconciliation{reported: map[engine.OpID]bool{}}
+	var ops []engine.Op
 	for slot, id := range g.IDs {
 		if !IsParticipant(id) {
 			continue
 		}
-		books := booksOf(g, id)
-		_, up := engine.Find[Participant](g, id)
-		gone := !up && (g.Disk(slot) == nil || g.Disk(slot).Empty())
+		books, since := booksOf(g, id), booksBegan(g, slot)
+		ops = ops[:0]
+		for i := range all {
+			if all[i].Return >= since {
+				ops = append(ops, all[i])
+			} else if _, touches := changeAt(id, &all[i]); touches && all[i].Acknowledged() {
+				r.report(id, &all[i])
+			}
+		}
 		gap := books.gap(id, ops)
-		if !gone && (gap == 0 || r.explainByOne(id, books, gap, ops)) {
+		if gap == 0 || r.explainByOne(id, books, gap, ops) {
 			continue
 		}
 		for i := len(ops) - 1; i >= 0; i-- {
-			change, touches := changeAt(id, &ops[i])
-			fits := 0 < change && change <= gap || gap <= change && change < 0
-			if ops[i].Acknowledged() && touches && (fits || gone) {
+			change, _ := changeAt(id, &ops[i])
+			if ops[i].Acknowledged() && (0 < change && change <= gap || gap <= change && change < 0) {
 				gap -= change
 				r.report(id, &ops[i])
 			}
 		}
 	}
 	return r
+}
+
+// booksBegan returns when a participant last restarted without its disk, in the order of [engine.Op.Return]. It is 0 if it never did,
+// and the greatest int64 while it has no disk.
+func booksBegan(g *engine.Global, slot int) (began int64) {
+	p, up := g.Nodes[slot].(Participant)
+	if !up && (g.Disk(slot) == nil || g.Disk(slot).Empty()) {
+		return math.MaxInt64
+	}
+	restarted := int64(0)
+	for _, process := range g.Past {
+		if process.ID == g.IDs[slot] {
+			if process.Kept == true {
+				began = restarted
+			}
+			restarted = process.Restarted
+		}
+	}
+	if up && p.Kept().self.anew {
+		return restarted
+	}
+	return began
 }
 
 // explainByOne reports the transaction whose outcome at this participant, if it was the opposite of its client's, accounts for the gap.

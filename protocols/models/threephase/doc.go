@@ -37,8 +37,9 @@
 //
 // # Audit
 //
-// The metric lost-writes is a lower bound, because it compares totals and losses can cancel out. Duplicate writes and stale reads are not
-// counted: records hold absolute balances, and reads wait for locks.
+// The metric lost-writes counts every transaction that was acknowledged before one of its participants restarted without a disk. For other
+// losses it is a lower bound, because it compares totals and losses can cancel out. Duplicate writes and stale reads are not counted:
+// records hold absolute balances, and reads wait for locks.
 //
 // # Injectable bugs
 //
