@@ -1,6 +1,9 @@
 package commitstage
 
 import (
+	"cmp"
+	"slices"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/kit/bank"
 )
@@ -17,10 +20,26 @@ const recent = 64
 // Answer says whether the participants agree, and whether any of them is blocked.
 func (p Protocol) Answer(a *engine.Answer) {
 	r := p.read(&a.Snapshot)
+	r.tellNamesakesApart()
 	if r.focus != nil {
 		r.conclude(a)
 	}
 	r.count(a)
+}
+
+// tellNamesakesApart adds who asked for a transaction to its name, if another has the same: a client's transfers are numbered by
+// operation, but a server counts for itself.
+func (r *run) tellNamesakesApart() {
+	txs := r.txs[max(0, len(r.txs)-recent):]
+	asker := func(t *tx) engine.NodeID {
+		return cmp.Or(inStep(r.Past.Handled(bank.TransferRequest{}), t.begun).Peer, t.id.By)
+	}
+	for i := range txs {
+		t := &txs[i]
+		if slices.ContainsFunc(txs, func(o tx) bool { return o.given == t.given && asker(&o) != asker(t) }) {
+			t.name = engine.Sprint("%'s %", asker(t), t.given)
+		}
+	}
 }
 
 // conclude tells the worst that is true of the run: harm, an outage, a disturbance that is over, or the normal course.
@@ -41,8 +60,7 @@ func (r *run) conclude(a *engine.Answer) {
 		a.Conclude(engine.Good, "Client stopped", "No client is sending requests, so no new transfer begins")
 		a.Explain("A transaction needs no client once it has begun: % %%.", finished.name, r.outcome(finished), r.everywhere(finished)).
 			Citing(r.claimFinished(finished)...)
-		r.becauseBegun(a, finished)
-		r.becauseReleased(a, finished)
+		r.becauseLast(a, id)
 		a.Because(r.Past.Present(), engine.At(id), "% %, and sends nothing", id, r.condition(id))
 	case !r.explainRecovery(a):
 		r.explainOutcome(a, finished)

@@ -28,7 +28,7 @@ func (r *run) explainWithoutCoordinator(a *engine.Answer) {
 	if !r.runs(n1) && !inDoubt && r.informant(last) == n1 && decided.Happened() && last.Event > stop.Event {
 		message := either(verb(last) == "commit", "Commit", "Abort")
 		a.Explain("% had already sent % for %, so no running participant is in doubt.", n1, message, t.name)
-		if r.becauseAborted(a, t); isOutcome(decided) {
+		if verb(decided) == "commit" {
 			a.Because(decided, r.atLog(n1, t), "% logs a commit record for %, and sends Commit", n1, t.name).Citing(claimStep(t, decided))
 		}
 		a.Because(last, r.atLog(last.Node, t), "%'s % still arrives, and % %s %", n1, message, last.Node, verb(last), t.name).Citing(claimStep(t, last))
@@ -36,10 +36,16 @@ func (r *run) explainWithoutCoordinator(a *engine.Answer) {
 		if !inDoubt && slices.ContainsFunc(r.participants, r.runs) {
 			a.Explain("No running participant is in doubt.")
 		}
-		r.becauseLast(a)
+		r.becauseLast(a, n1)
 	}
 	r.mentionStopped(a, r.focus)
 	r.mentionAbsent(a, r.focus)
+	r.becauseIrreplaceable(a)
+}
+
+func (r *run) becauseIrreplaceable(a *engine.Answer) {
+	n1 := bank.CoordinatorID()
+	_, state := r.coordinatorState()
 	a.Because(r.Past.Present(), engine.At(n1), "% %, and no other node can take its place", n1, state).Citing(r.claimApart(r.needed()...)...)
 }
 
@@ -129,8 +135,11 @@ func (r *run) explainTermination(a *engine.Answer, t *tx, step, gone engine.Mome
 		sent := r.written(t).First(wrote(bank.Readying, n1)).Happened()
 		r.becauseCrashed(a, t, either(sent, "sends PreCommit, and crashes before it commits", "crashes before it sends PreCommit, so it cannot have committed"))
 	}
+	r.becauseOutrun(a, t, step)
 	r.becauseDecided(a, t, step)
-	if r.written(t).Last(settles).Event != step.Event {
+	if r.isNeeded(gone) {
+		r.becauseIrreplaceable(a)
+	} else if r.written(t).Last(settles).Event != step.Event {
 		r.becauseReleased(a, t)
 	}
 }

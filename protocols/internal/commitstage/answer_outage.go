@@ -51,7 +51,7 @@ func (r *run) explainStranded(a *engine.Answer, stranded []engine.NodeID, starve
 		r.becauseStarved(a, starved)
 		return
 	}
-	r.becauseLast(a)
+	r.becauseLast(a, stranded[0])
 	a.Because(r.Past.Present(), engine.At(stranded[0]), "% is still cut off from %", stranded[0], n1).Citing(apart[0])
 }
 
@@ -214,7 +214,7 @@ func (r *run) explainAbsence(a *engine.Answer, absent []engine.NodeID) {
 		r.becauseBegun(a, missed)
 		r.becauseAborted(a, missed)
 	} else if len(a.Why) == 0 {
-		r.becauseLast(a)
+		r.becauseLast(a, id)
 	}
 	a.Because(r.Past.Present(), engine.At(id), "% cannot get a vote from %", n1, anyOf(absent)).Citing(r.claimApart(absent...)...)
 }

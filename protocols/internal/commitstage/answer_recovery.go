@@ -119,6 +119,7 @@ func (r *run) explainTerminated(a *engine.Answer, t *tx) {
 		Citing(claimStep(t, step))
 	r.explainLocked(a, t)
 	r.becauseVoted(a, t, r.votersBefore(t, step))
+	r.becauseOutrun(a, t, step)
 	r.becauseDecided(a, t, step)
 	r.becauseResumed(a, t)
 }

@@ -105,8 +105,10 @@ func (r *run) countMoney(a *engine.Answer) {
 		c.Noting("once applied")
 	case !r.hasAllAccounts():
 		c.Value = "–"
+	case r.Past.Actions().Last(engine.Is("add")).Happened():
+		c.Noting("with the added accounts")
 	case r.hidden() > 0:
-		c.Noting("with % not shown", r.amount(r.hidden()))
+		c.Noting("with % in other accounts", r.amount(r.hidden()))
 	default:
 		c.Noting("unchanged")
 	}

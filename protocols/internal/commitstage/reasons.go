@@ -111,12 +111,15 @@ func (r *run) becauseBegun(a *engine.Answer, t *tx) {
 	a.Because(t.begun, "", "% begins %", t.begun.Node, t.name)
 }
 
-// becauseLast adds the latest that an outage has left to tell: a request without a response, or else how far the last transaction came.
-func (r *run) becauseLast(a *engine.Answer) {
-	t := &r.txs[len(r.txs)-1]
+// becauseLast adds the latest that the absence of a node has left to tell: a request without a response, or else the action that stopped
+// the node, or else how far the last transaction came.
+func (r *run) becauseLast(a *engine.Answer, absent engine.NodeID) {
+	t, stop := &r.txs[len(r.txs)-1], r.Past.Actions().Last(func(m engine.Moment) bool { return m.Node == absent && engine.IsFault(m) })
 	switch c, end := r.starved(), r.endOf(t); {
 	case c != nil:
 		a.Because(c.sends[0], "", "% sends a request, and gets no response", c.Client).Citing(r.claimStarved(c)...)
+	case stop.Happened() && !r.runs(absent):
+		a.BecauseOf(stop)
 	case end.Happened() && r.isFinished(t):
 		a.Because(end, "", "% is the last transaction to finish", t.name)
 	default:
@@ -150,11 +153,18 @@ func (r *run) becauseVoted(a *engine.Answer, t *tx, voters []engine.NodeID) {
 	}
 	voted := wrote(bank.Preparing, voters...)
 	first, last := r.written(t).First(voted), r.written(t).Last(voted)
-	if cause.Between(first, last) > votesApart {
-		a.Because(last, r.atLog(last.Node, t), "% have voted yes on %, the first at %, %", who(voters), t.name, first.At, effect)
+	if cause.Between(first, last) > votesApart { // whatever held up a Prepare may be over by the last vote
+		a.Because(first, r.atLog(first.Node, t), "% vote yes on %, the last at %, %", who(voters), t.name, last.At, effect)
 		return
 	}
 	a.Because(last, r.atLog(voters[0], t), "% yes on %, %", subject(voters, "votes", "vote"), t.name, effect)
+}
+
+// becauseOutrun adds the coordinator's own commit, if that came before a participant decided without it.
+func (r *run) becauseOutrun(a *engine.Answer, t *tx, step engine.Moment) {
+	if commit := r.decided(t); commit.Event < step.Event && r.has(bank.CoordinatorID(), t, bank.Committing) {
+		r.becauseDecided(a, t, commit)
+	}
 }
 
 // becauseDecided describes a step that wrote an outcome.

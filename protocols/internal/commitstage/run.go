@@ -108,6 +108,7 @@ type run struct {
 // A tx is a transaction that has begun.
 type tx struct {
 	id    bank.ID
+	given string // its name in messages
 	name  string
 	moves []bank.Move
 	begun engine.Moment
@@ -122,18 +123,18 @@ func (p Protocol) read(s *engine.Snapshot) *run {
 	}
 	for _, m := range s.Past.Sent(bank.Prepare{}) {
 		if e := m.Value.(bank.Prepare); e.ID.By == m.Node && (len(r.txs) == 0 || r.txs[len(r.txs)-1].id != e.ID) {
-			r.add(tx{e.ID, e.Tx, e.Moves, m})
+			r.add(tx{e.ID, e.Tx, e.Tx, e.Moves, m})
 		}
 	}
 	for _, m := range s.Past.Sent(bank.Vote{}) {
 		if e := m.Value.(bank.Vote); len(e.Moves) > 0 {
-			r.add(tx{e.ID, e.Tx, e.Moves, m})
+			r.add(tx{e.ID, e.Tx, e.Tx, e.Moves, m})
 		}
 	}
 	for _, id := range r.participants { // without a past, these are the only ones known
 		for _, d := range r.keeper(id).Doubts {
 			if r.tx(d.ID) == nil {
-				r.add(tx{id: d.ID, name: d.Tx, moves: d.Moves})
+				r.add(tx{id: d.ID, given: d.Tx, name: d.Tx, moves: d.Moves})
 			}
 		}
 	}

@@ -27,6 +27,7 @@ func (t teller) explainChoice(won *ballot, stalled *request, idle bool) {
 		a.Explain("Paxos relies on every majority to include an acceptor that remembers its vote. With the votes that are lost, one need not.")
 		t.becauseNow(t.rowOf(won), "The vote for % is on % of the % disks", value, keepers, t.acceptors)
 	case stalled != nil:
+		t.becausePrepared(won)
 		t.explainUnlearned(won, stalled)
 	case able == 0 && (len(ignorant) > 0 || len(informed) == 0):
 		a.Conclude(engine.Degraded, "No majority", "The value % is chosen, but no majority can communicate any more", value).
@@ -76,8 +77,11 @@ func (t teller) explainUncontested(won *ballot, idle bool) {
 		b := t.lastOf(m.Node)
 		return b != nil && b.number > won.number && b.prepared.Event < m.Event && slices.Contains(t.knowing(), m.Node)
 	})
-	a.Because(learned, "", "% has started a higher ballot, and learns that % is chosen", learned.Node, value).
-		Citing(t.claimKnown(learned.Node, won.value, learned))
+	if learned.Happened() {
+		b := t.lastOf(learned.Node)
+		a.Because(b.prepared, "", "% starts ballot %, and later learns that % is chosen", b.proposer, b.number, value).
+			Citing(t.claimKnown(learned.Node, won.value, learned))
+	}
 }
 
 // explainLuck describes a run in which only one value is chosen, although a person made a server break a rule.

@@ -162,7 +162,9 @@ func (r *report) explainGivingUp(p *progress) {
 		a.Explain("The order stayed open until % had confirmed that it had nothing to undo.", who)
 	}
 	r.becauseGaveUp(t)
-	if !committed.Happened() {
+	if committed.Happened() { // that may be long after the trouble began
+		a.Because(t.attempts.First(nil), "", "The Order service sends % for %", t.step.request(false), p.name())
+	} else {
 		r.becauseBegun(p)
 		r.explainExposure(p)
 	}
@@ -184,13 +186,14 @@ func (r *report) explainCompletion(p *progress) {
 		a.Conclude(engine.Good, "Recovered", "The Order service resumed % from its saga log and completed it", p.name()).Citing(completed)
 		a.Explain("The order took %. It held no database lock meanwhile, so others could see each step that had taken effect.", c.took())
 		again := r.Past.Sent(Request{}).From(resumed).First(func(m engine.Moment) bool { return m.Value.(Request).Order.N == p.N })
-		a.Because(resumed, "", "The Order service reads its saga log, and resends %, the request at which it ends", engine.KindOf(again.Value)).
+		a.Because(resumed, "", "The Order service finds % unfinished in its saga log, and resends it", engine.KindOf(again.Value)).
 			Citing(resent(r.attempts(p, stepOf(again.Peer), engine.Moment{Event: resumed.Event + 1})))
 	case len(retries) > 1:
 		who := stepOf(failed.Node)
 		a.Conclude(engine.Good, "Retried", "% failed, but a retry completed % with nothing to undo", who.service(), p.name()).Citing(completed, resent(retries))
 		a.Explain("Unlike a rejection, an error may be temporary. The order took %.", c.took())
-		a.Because(failed, r.pin(p, who), "% fails to process %, and changes nothing", who.service(), p.name())
+		errors := matching(r.memos, func(m engine.Moment) bool { return m.N == failed.N && m.Node == failed.Node && m.Text == memoFailed })
+		a.Because(failed, r.pin(p, who), "% has returned % for %, and changed nothing", who.service(), say.Count(len(errors), "error", "errors"), p.name())
 	case r.wasDelayed(c):
 		a.Conclude(engine.Good, "Delayed", "% completed with nothing to undo, but took %", p.name(), c.took()).Citing(completed)
 		if wait, until := c.longestWait(); until.Node == p.Customer {

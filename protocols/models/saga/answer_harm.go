@@ -99,5 +99,8 @@ func (r *report) explainLostDisk() bool {
 	a.Conclude(engine.Broken, "Orders lost", "% missing from a service's records", say.Count(len(a.Lost), "confirmed order is", "confirmed orders are")).
 		Citing(confirmed...)
 	a.Explain("A saga coordinates the services, but does not replicate their data, so nothing can restore what % lost.", prose.List(wiped))
+	if len(a.Duplicated) > 0 && r.lostRecords(Ordering) {
+		a.Explain("Without its records, the Order service also took a repeated request for a new order, so a step was executed twice.")
+	}
 	return true
 }

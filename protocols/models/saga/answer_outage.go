@@ -100,7 +100,8 @@ func (r *report) stillTimingOut() *progress {
 	undelivered := slices.ContainsFunc(r.Running.InFlight(), func(e engine.Envelope) bool { return e.Body == Request{Order: p.Order, Step: t.step} })
 	previous := r.progressOf(Order{N: p.N - 1})
 	recurs := (r.Impaired || len(t.errors) > 0) && previous.job.Phase == cancelled && r.timeoutOf(previous).step == t.step
-	if !r.anySlowSince(t) && !undelivered && !recurs && !r.failing(t.step) {
+	failsAgain := r.memo(r.progressOf(Order{N: p.N + 1}), memoFailed, t.step).Happened()
+	if !r.anySlowSince(t) && !undelivered && !recurs && !failsAgain && !r.failing(t.step) {
 		return nil
 	}
 	return p
@@ -143,6 +144,7 @@ func (r *report) explainOutage() bool {
 		} else {
 			a.Conclude(engine.Degraded, "Unavailable", "No new order can complete while %", o.clause)
 			a.Explain("Every order needs %, which has no replica.", o.service.subject())
+			a.BecauseOf(r.Past.Actions().Last(func(m engine.Moment) bool { return m.Node == o.service.at() && engine.IsFault(m) }))
 		}
 		r.mentionOthers(o.service)
 		r.becauseWaiting(r.OfRole("customer")...)
@@ -215,7 +217,8 @@ func (r *report) isActive(id engine.NodeID) bool {
 	return false
 }
 
-// becauseWaiting adds the open request of the first running customer that has one, or else the end of the last order.
+// becauseWaiting adds the open request of the first running customer that has one. If there is no other step, it adds the end of the last
+// order.
 func (r *report) becauseWaiting(customers ...engine.NodeID) {
 	for _, id := range customers {
 		sent := r.openRequest(id).First(nil)
@@ -229,5 +232,7 @@ func (r *report) becauseWaiting(customers ...engine.NodeID) {
 		}
 		return
 	}
-	r.becauseMarked(r.lastEnded())
+	if len(r.a.Why) == 0 {
+		r.becauseMarked(r.lastEnded())
+	}
 }

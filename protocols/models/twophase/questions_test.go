@@ -93,7 +93,7 @@ func TestAnyOptionCanBeCarriedOut(t *testing.T) {
 
 func TestTheCounterTotalsTheSameAccountsAsTheInvariant(t *testing.T) {
 	s := stagetest.Text(t, &Protocol, "cluster twophase\n"+beginT1+"\nrun 1s\n")
-	if c := engine.AnswerOf(&Protocol, &s.Snapshot).Counters[4]; c.Value != "$400" || c.Note != "with $200 not shown" {
+	if c := engine.AnswerOf(&Protocol, &s.Snapshot).Counters[4]; c.Value != "$400" || c.Note != "with $200 in other accounts" {
 		t.Errorf("the total is %s, %s", c.Value, c.Note)
 	}
 }
