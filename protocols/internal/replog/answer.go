@@ -68,8 +68,12 @@ func (s *situation) countAll() {
 		epoch.Noting("at %", list(s.where(func(x *server) bool { return x.Epoch == highest })))
 	}
 
-	switch f := s.failover; {
-	case !f.start.Happened() || !f.won.Happened() && s.undisputed():
+	f := s.failover
+	if !f.won.Happened() && (!f.start.Happened() || s.undisputed()) {
+		f = s.lastFailover()
+	}
+	switch {
+	case !f.start.Happened():
 		s.Count("Failover time", "–")
 	case f.won.Happened():
 		s.Count("Failover time", "%", f.took())

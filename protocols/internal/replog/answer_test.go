@@ -41,7 +41,7 @@ func TestAnswers(t *testing.T) {
 		{etcd, "server=4", "Partition 2–3", "degraded: n1 still acts as leader, but reaches only 2 of 4 servers"},
 		{etcd, "", "Partition 2–3, Heal the network", "good: n1 and n2 discarded x=4 at index 5, where it was never committed"},
 		{etcd, "", "Isolate a follower, Heal the network", "good: n2's higher term deposed n1, although n1 had a majority"},
-		{etcd, "pre-vote=true", "Isolate a follower, Heal the network", "good: n2 caught up with n1, which led term 1 throughout"},
+		{etcd, "pre-vote=true", "Isolate a follower, Heal the network", "good: n2 caught up with n1, which still leads term 1"},
 		{small, "", "Kill the leader", "good: v4 survived: n4 had it, and committed it in term 2"},
 		{small, "", "Kill the leader, Restart servers", "good: n1 is back as a follower of n4, and has caught up"},
 		{small, "no-op=false", "Kill the leader", "degraded: v4 survived, but n4 can't commit it yet"},

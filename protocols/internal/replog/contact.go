@@ -84,13 +84,13 @@ func (s *situation) silence(node, peer engine.NodeID, at engine.Moment) engine.C
 	return engine.Claim{Kind: engine.ClaimsSilent, Node: node, Peer: peer, Since: s.Past.Heard(node, peer, after(at)), At: at}
 }
 
-// clickAfter returns the first action after a last message was sent, which may be before it arrived. If several come before the next
-// heartbeat is due, it prefers one that names a certain node.
-func (s *situation) clickAfter(heard engine.Moment, id engine.NodeID) engine.Moment {
+// clickAfter returns the first matching action after a last message was sent, which may be before it arrived. If several come before
+// the next heartbeat is due, it prefers one that names a certain node. A nil match accepts any.
+func (s *situation) clickAfter(heard engine.Moment, id engine.NodeID, match func(engine.Moment) bool) engine.Moment {
 	actions := s.Past.Actions().From(engine.Moment{Event: heard.N + 1})
 	return cmp.Or(actions.First(func(m engine.Moment) bool {
-		return cause.Between(heard, m) <= s.heartbeat && slices.Contains(cause.Nodes(m), id)
-	}), actions.First(nil))
+		return cause.Between(heard, m) <= s.heartbeat && slices.Contains(cause.Nodes(m), id) && (match == nil || match(m))
+	}), actions.First(match))
 }
 
 // interruption returns the last message between a leader and a server before a moment, and whether the next was overdue by then.
@@ -147,16 +147,21 @@ func (s *situation) findContact() (c contact) {
 			if s.Links.Passes(leader.ID, x.ID) && !s.silent(leader, x) {
 				heard = s.Past.Heard(leader.ID, x.ID, s.afterPresent())
 			}
-			c.lost = latest(c.lost, s.clickAfter(heard, x.ID))
+			c.lost = latest(c.lost, s.clickAfter(heard, x.ID, nil))
 		case s.supports(x, leader) && s.Past.Statuses().Before(elected).First(at(x.ID)).Happened(): // a new server is not back
 			present = append(present, x.ID)
 		}
 	}
 	actions := s.Past.Actions().From(elected)
+	for _, m := range actions {
+		if s.server(m.Node) == nil && leader.countsVote(m.Node) { // a removed server still counts toward the majority
+			c.lost = latest(c.lost, s.clickAfter(s.Past.Heard(m.Node, leader.ID, m), m.Node, nil))
+		}
+	}
 	for i := len(actions) - 1; i >= max(0, len(actions)-searchDepth) && len(c.returned) == 0; i-- {
 		for _, id := range present {
 			heard, overdue := s.interruption(elected, id, actions[i])
-			if away := s.clickAfter(heard, id); overdue && away.Event < actions[i].Event {
+			if away := s.clickAfter(heard, id, nil); overdue && away.Event < actions[i].Event {
 				c.returned, c.away, c.back = append(c.returned, id), latest(c.away, away), actions[i]
 			}
 		}
@@ -169,18 +174,27 @@ func at(id engine.NodeID) func(engine.Moment) bool {
 	return func(m engine.Moment) bool { return m.Node == id }
 }
 
-// caughtUp reports whether the servers that came back have everything that was committed by then.
+// caughtUp reports whether the servers that came back have everything that was committed by then. In Paxos they must also know that,
+// since a server asks again for every slot that it has not learned.
 func (s *situation) caughtUp(c contact) bool {
-	holders := s.holders(s.active, int(s.committedBefore(c.back).N))
-	return !slices.ContainsFunc(c.returned, func(id engine.NodeID) bool { return !slices.Contains(holders, id) })
+	index := int(s.committedBefore(c.back).N)
+	holders := s.holders(s.active, index)
+	return !slices.ContainsFunc(c.returned, func(id engine.NodeID) bool {
+		return !slices.Contains(holders, id) || s.Reproposes && s.server(id).Commit < index
+	})
 }
 
-// becauseReturned adds what has become of the servers that came back.
+// becauseReturned adds the first message from the leader to the last of the servers that came back.
 func (s *situation) becauseReturned(c contact) {
-	state := "and up to date"
-	if !s.caughtUp(c) {
-		state = "but still behind"
+	var last engine.Moment
+	for _, id := range c.returned {
+		first := s.afterPresent()
+		for m := first; m.Event > c.back.Event; m = s.Past.Heard(id, s.active.ID, m) {
+			first = m
+		}
+		last = latest(last, first)
 	}
-	s.becauseNow(logOf(c.returned[0]), "% % back in contact with %, %", list(c.returned), verb(c.returned, "is", "are"),
-		s.active.ID, state)
+	if last.Event < s.afterPresent().Event {
+		s.Because(last, logOf(c.returned[0]), "% % in contact with % again", list(c.returned), verb(c.returned, "is", "are"), s.active.ID)
+	}
 }

@@ -12,8 +12,9 @@ import (
 //
 // It starts at the first action after the old leader sent the last message that the winner handled: see
 // [situation.clickAfter]. If a majority went on hearing the old leader for longer, or there is no winner yet, the majority's last
-// message counts. Where no action follows that message, or the old leader was deposed while it was still heard, it starts at the event
-// that deposed it.
+// message counts. Once a candidate has deposed the leader, that action must also account for the silence: it came before the next
+// heartbeat was due, and is not about another server's link. Where there is no such action, or the old leader was deposed while it was
+// still heard, the failover starts at the event that deposed it.
 type failover struct {
 	old, won engine.Moment // the two elections; won has not happened while there is no new leader
 	start    engine.Moment
@@ -25,6 +26,15 @@ type failover struct {
 }
 
 func (f failover) took() engine.Duration { return cause.Between(f.start, f.won) }
+
+// lastFailover returns the last complete failover. If an epoch has two leaders, the first of them ended it.
+func (s *situation) lastFailover() failover {
+	old, won := s.elections.Before(s.elected).Last(nil), s.elected
+	if old.Happened() && old.N == won.N && old.Node != won.Node {
+		old, won = s.elections.Before(old).Last(nil), old
+	}
+	return s.findFailover(old, won)
+}
 
 // findFailover describes how the leader that was elected at old has been replaced, or why it needs to be.
 func (s *situation) findFailover(old, won engine.Moment) failover {
@@ -38,7 +48,13 @@ func (s *situation) findFailover(old, won engine.Moment) failover {
 	f.rival = s.candidacyBehind(f.deposed, old)
 
 	end := cmp.Or(f.deposed, until)
-	click := s.clickAfter(s.lastHeard(f, end), old.Node)
+	heard := s.lastHeard(f, end)
+	click := s.clickAfter(heard, old.Node, func(m engine.Moment) bool {
+		nodes := cause.Nodes(m)
+		otherLink := len(nodes) == 2 && !slices.Contains(nodes, f.rival.Node) && !slices.Contains(nodes, won.Node)
+		late := s.heartbeat > 0 && cause.Between(heard, m) > s.heartbeat
+		return !f.rival.Happened() || !otherLink && !late
+	})
 	recent := 2 * cmp.Or(s.heartbeat, patience/2)
 	stillHeard := f.down.N > old.N && (cause.Between(click, f.down) < recent || s.heartbeat == 0 && f.down.Event < until.Event)
 	direct := s.Past.Heard(f.deposed.Node, f.rival.Node, after(f.deposed)).N == f.rival.Event

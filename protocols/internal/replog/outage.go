@@ -48,13 +48,12 @@ func (s *situation) bestConnected() (best *server, tally Tally) {
 	return best, tally
 }
 
-// becauseOutage adds the loss of the last leader, unless another step comes before the present.
+// becauseOutage adds the loss of the last leader if there is room, or else, in an empty card, its election.
 func (s *situation) becauseOutage() {
 	switch {
-	case len(s.Why) > 0:
-	case s.failover.start.Happened():
+	case s.failover.start.Happened() && len(s.Why) < stepsMax-1:
 		s.becauseBegan()
-	default:
+	case len(s.Why) == 0:
 		s.becauseElected()
 	}
 }
@@ -74,11 +73,11 @@ func (s *situation) explainMinority(best *server, tally Tally) {
 	s.becauseReconfigured(best)
 	s.becauseHalted()
 	s.becauseWaiting()
-	since := latest(s.elected, s.failover.start, s.Past.Actions().Last(nil))
+	s.becauseOutage()
+	since := after(latest(s.elected, s.failover.start))
 	if m := s.Past.Statuses().From(since).First(isCandidacy); len(s.Why) < stepsMax-1 && s.server(m.Node) != nil {
 		s.Because(m, "", "% campaigns, but needs % %", m.Node, s.server(m.Node).count(nil).Need, s.Votes)
 	}
-	s.becauseOutage()
 	s.becauseNow(engine.At(best.ID), "% reaches % servers, counting itself, and needs %", best.ID, tally.Text, tally.Need).
 		Citing(s.contacts(best)...)
 }
@@ -112,11 +111,11 @@ func (s *situation) preventsElection(leader *server) bool {
 // explainDeafLeader explains a leader that can't commit, but that the servers which could replace it still hear from.
 func (s *situation) explainDeafLeader(leader *server) {
 	tally := leader.count(s.supporters(leader))
-	s.Conclude(engine.Degraded, "Deaf leader", "% can't %, but its heartbeats prevent an election", leader.ID, s.Commit)
-	s.Explain("Only % servers, counting itself, can acknowledge its entries, and it needs %.", tally.Text, tally.Need).
+	s.Conclude(engine.Degraded, "Deaf leader", "% gets too few responses to %, but its heartbeats prevent an election", leader.ID, s.Commit)
+	s.Explain("Only % servers, counting itself, confirm its entries, and it needs %.", tally.Text, tally.Need).
 		Citing(s.contacts(leader)...)
 	if s.explainStranded(leader) {
-		s.Label = "Stuck leader"
+		s.Conclude(engine.Degraded, "Stuck leader", "% can't %, but its heartbeats prevent an election", leader.ID, s.Commit)
 	} else if s.CheckQuorum != "" {
 		s.Fixes = []string{s.CheckQuorum}
 	}
@@ -143,8 +142,9 @@ func (s *situation) explainElection(best *server, tally Tally) {
 	candidacies := s.Past.Statuses().From(s.elected).From(f.start)
 	first, last := candidacies.First(isCandidacy), candidacies.Last(isCandidacy)
 	s.Conclude(engine.Degraded, "No leader", "A majority is running, but has not elected a leader yet")
-	if l := s.stale(); l != nil && !s.reachesMajority(l) {
-		s.Explain("% still acts as leader, but reaches only % servers.", l.ID, l.count(s.reachable(l)).Text).Citing(s.contacts(l)...)
+	if l := s.stale(); l != nil {
+		s.Conclude(engine.Degraded, "No working leader", "% still acts as leader, but only % servers can follow it", l.ID,
+			l.count(s.supporters(l)).Text)
 	}
 	if able := s.where(s.reachesMajority); len(able) == 1 {
 		s.Explain("Only % reaches a majority.", able[0]).Citing(s.contacts(best)...)
@@ -155,6 +155,8 @@ func (s *situation) explainElection(best *server, tally Tally) {
 	s.Explain("The cluster can't % until a candidate has % %.", s.Commit, tally.Need, s.Votes)
 	if f.start.Happened() {
 		s.becauseBegan()
+	} else {
+		s.becauseElected()
 	}
 	if !f.byAction && f.rival.Happened() {
 		s.offerPreVote()
@@ -167,8 +169,7 @@ func (s *situation) explainElection(best *server, tally Tally) {
 	if last.Event != first.Event && raisesEpoch(last) {
 		s.Because(last, "", "No candidate has won, so % tries % %", last.Node, s.Epoch, last.N)
 	}
-	s.becauseOutage()
-	s.becauseNow(engine.At(best.ID), "No candidate has the % of a majority yet", s.Votes)
+	s.becauseNow(engine.At(best.ID), "No new leader has been elected yet")
 }
 
 // flaps returns the elections since the last action if each leader is soon deposed, or else nil. That takes three elections, or two
@@ -216,9 +217,10 @@ func (s *situation) offerPreVote() {
 // request names the blocked operation.
 func (s *situation) request() string { return cmp.Or(s.Write(s.blocked.In), "a request") }
 
-// becauseWaiting adds the call of the blocked operation, if there is one.
+// becauseWaiting adds the call of the blocked operation, if there is one. An outage does not explain a wait that began under an earlier
+// leader.
 func (s *situation) becauseWaiting() {
-	if s.blocked.ID != 0 {
+	if s.blocked.ID != 0 && (s.active != nil || s.blocked.Call > s.elected.Event) {
 		s.becauseCalled(s.blocked, "% issues %, which is not acknowledged", s.blocked.Client, s.request()).
 			Citing(claimAcknowledged(s.blocked.ID, s.Past.Present()).Not())
 	}

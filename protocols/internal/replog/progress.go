@@ -12,7 +12,8 @@ func (s *situation) explainProgress() {
 	leader, c := s.active, s.findContact()
 	complete := leader.count(s.supporters(leader)) == leader.Count(func(engine.NodeID) bool { return true })
 	returned := len(c.returned) > 0 && c.away.Event > s.failover.won.Event
-	restored := returned && c.back.Event > c.lost.Event && !leader.count(s.hadContact(s.electionOf(leader), c.back)).Majority
+	outlasted := returned && cause.Between(c.away, c.back) >= heartbeatsMissed*s.heartbeat
+	restored := outlasted && c.back.Event > c.lost.Event && !leader.count(s.hadContact(s.electionOf(leader), c.back)).Majority
 	caughtUp := returned && complete && s.committedBefore(c.back).N > s.committedBefore(c.away).N
 	switch d := lastDiscard(s.Past); {
 	case d != nil && d.first.Event > max(c.lost.Event, c.away.Event, s.elected.Event) && s.overwrote(d):
@@ -186,19 +187,19 @@ func (s *situation) explainStale() bool {
 
 // explainRestored explains a leader that has outlasted a time without any majority.
 func (s *situation) explainRestored(c contact) {
-	s.Conclude(engine.Good, "Majority restored", "% has a majority again, and still leads % %", s.active.ID, s.Epoch, s.active.Epoch)
+	s.Conclude(engine.Good, "Majority restored", "% reaches a majority again, and still leads % %", s.active.ID, s.Epoch, s.active.Epoch).
+		Citing(s.contacts(s.active)...)
 	s.Explain("Its heartbeats or their responses were interrupted, but no other server was elected.")
 	s.explainWait(c.away)
 	s.BecauseOf(c.away)
-	s.becauseProgress(c.back)
-	s.becauseNow(engine.At(s.active.ID), "% is in contact with % servers again, counting itself", s.active.ID,
-		s.active.count(s.supporters(s.active)).Text).Citing(s.contacts(s.active)...)
+	s.becauseReturned(c)
+	s.becauseOfCommit(s.commitSince(c.back, nil))
 }
 
 // explainCatchUp explains servers that were away while the others committed.
 func (s *situation) explainCatchUp(c contact) {
 	leader, who := s.active, list(c.returned)
-	s.Conclude(engine.Good, "Caught up", "% caught up with %, which led % % throughout", who, leader.ID, s.Epoch, leader.Epoch)
+	s.Conclude(engine.Good, "Caught up", "% caught up with %, which still leads % %", who, leader.ID, s.Epoch, leader.Epoch)
 	if !s.caughtUp(c) {
 		s.Conclude(engine.Good, "Catching up", "% % catching up with %", who, verb(c.returned, "is", "are"), leader.ID)
 	}

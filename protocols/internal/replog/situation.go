@@ -37,12 +37,7 @@ func (e *Engine) assess(a *engine.Answer) *situation {
 	if s.active == nil {
 		s.failover = s.findFailover(s.elected, engine.Moment{})
 	} else {
-		// If an epoch has two leaders, the first of them ended the failover.
-		old, won := s.elections.Before(s.elected).Last(nil), s.elected
-		if old.Happened() && old.N == won.N && old.Node != won.Node {
-			old, won = s.elections.Before(old).Last(nil), old
-		}
-		s.failover = s.findFailover(old, won)
+		s.failover = s.lastFailover()
 	}
 	s.countWrites()
 	return s

@@ -101,6 +101,16 @@ func (s *situation) committedAt(op engine.OpID) int {
 	return s.committedRequests()[requestOf(s.Past, op)]
 }
 
+// hasTwin reports whether an operation's entry counts for another operation, which is acknowledged or later. In Paxos, two leaders can
+// propose the same value for one slot.
+func (s *situation) hasTwin(op engine.OpID) bool {
+	request := requestOf(s.Past, op)
+	return s.Past.Remembered(topicRequest).Last(func(m engine.Moment) bool {
+		other := s.History.Op(engine.OpID(m.N))
+		return m.Text == request && (other.ID > op || other.Acknowledged())
+	}).Happened()
+}
+
 // claimCommitted claims that an operation is committed by now, at an index unless that is 0.
 func (s *situation) claimCommitted(op engine.OpID, index int) engine.Claim {
 	return engine.Claim{Kind: engine.ClaimsCommitted, Op: op, Index: int64(index), At: s.Past.Present()}
@@ -136,7 +146,7 @@ func (s *situation) countWrites() {
 		if isWrite && !cause.Unsent(&s.Snapshot, op) {
 			s.writes++
 		}
-		if isWrite && (op.Acknowledged() || !op.Refused() && s.committedAt(id) > 0) {
+		if isWrite && (op.Acknowledged() || !op.Refused() && s.committedAt(id) > 0 && !s.hasTwin(id)) {
 			s.committed++
 		}
 		switch {
