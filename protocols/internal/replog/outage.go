@@ -140,7 +140,13 @@ func (s *situation) explainStranded(leader *server) bool {
 func (s *situation) explainElection(best *server, tally Tally) {
 	f := s.failover
 	candidacies := s.Past.Statuses().From(s.elected).From(f.start)
-	first, last := candidacies.First(isCandidacy), candidacies.Last(isCandidacy)
+	first := candidacies.First(isCandidacy)
+	var last engine.Moment // with the highest epoch: a candidate that is out of contact may lag behind
+	for _, m := range candidacies {
+		if raisesEpoch(m) && m.N >= max(last.N, first.N) {
+			last = m
+		}
+	}
 	s.Conclude(engine.Degraded, "No leader", "A majority is running, but has not elected a leader yet")
 	if l := s.stale(); l != nil {
 		s.Conclude(engine.Degraded, "No working leader", "% still acts as leader, but only % servers can follow it", l.ID,
@@ -149,8 +155,8 @@ func (s *situation) explainElection(best *server, tally Tally) {
 	if able := s.where(s.reachesMajority); len(able) == 1 {
 		s.Explain("Only % reaches a majority.", able[0]).Citing(s.contacts(best)...)
 	}
-	if from, to := candidacies.First(raisesEpoch), candidacies.Last(raisesEpoch); to.N > from.N+1 {
-		s.Explain("The candidates have gone from % % to % without a winner.", s.Epoch, from.N, to.N)
+	if from := candidacies.First(raisesEpoch); last.N > from.N+1 {
+		s.Explain("The candidates have gone from % % to % without a winner.", s.Epoch, from.N, last.N)
 	}
 	s.Explain("The cluster can't % until a candidate has % %.", s.Commit, tally.Need, s.Votes)
 	if f.start.Happened() {
@@ -166,21 +172,22 @@ func (s *situation) explainElection(best *server, tally Tally) {
 	} else if first.Event != f.start.Event {
 		s.becauseCandidacy(first)
 	}
-	if last.Event != first.Event && raisesEpoch(last) {
+	if last.Event != first.Event {
 		s.Because(last, "", "No candidate has won, so % tries % %", last.Node, s.Epoch, last.N)
 	}
 	s.becauseNow(engine.At(best.ID), "No new leader has been elected yet")
 }
 
 // flaps returns the elections since the last action if each leader is soon deposed, or else nil. That takes three elections, or two
-// of servers that both reach a majority but not each other.
+// if the cause remains: both winners reach a majority but not each other, or the deposer can send to the leader but not hear it.
 func (s *situation) flaps() engine.Moments {
 	since, least := s.Past.Actions().Last(nil), 3
 	a, b := s.server(s.elections.Before(s.elected).Last(nil).Node), s.server(s.elected.Node)
 	if b == nil || s.Since(s.elected) >= patience || !s.reachesMajority(b) {
 		return nil
 	}
-	if a != nil && !s.inContact(a, b) && s.reachesMajority(a) {
+	deposer := s.failover.rival.Node
+	if a != nil && !s.inContact(a, b) && s.reachesMajority(a) || s.Links.Passes(deposer, b.ID) && !s.Links.Passes(b.ID, deposer) {
 		least = 2
 	}
 	won := s.elections.From(since)
