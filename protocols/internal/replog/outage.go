@@ -48,13 +48,10 @@ func (s *situation) bestConnected() (best *server, tally Tally) {
 	return best, tally
 }
 
-// becauseOutage adds the loss of the last leader if there is room, or else, in an empty card, its election.
+// becauseOutage adds the loss of the last leader if there is room.
 func (s *situation) becauseOutage() {
-	switch {
-	case s.failover.start.Happened() && len(s.Why) < stepsMax-1:
+	if s.failover.start.Happened() && len(s.Why) < stepsMax-1 {
 		s.becauseBegan()
-	case len(s.Why) == 0:
-		s.becauseElected()
 	}
 }
 

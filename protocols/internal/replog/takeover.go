@@ -51,9 +51,13 @@ func (s *situation) disrupted() bool {
 func (s *situation) explainDisruption() {
 	f, old := s.failover, s.failover.old.Node
 	s.Explain("%.", s.Title)
-	s.Conclude(engine.Good, "Disrupted", "%'s higher % deposed %, although % had a majority", f.rival.Node, s.Epoch, old, old)
+	although := "had a majority"
+	if s.Reproposes { // heartbeats get no response, so the history shows only one direction
+		although = "was heard by a majority"
+	}
+	s.Conclude(engine.Good, "Disrupted", "%'s higher % deposed %, although % %", f.rival.Node, s.Epoch, old, old, although)
 	if f.down.N != f.rival.N {
-		s.Conclude(engine.Good, "Disrupted", "%'s election cost % its leadership, although % had a majority", f.rival.Node, old, old)
+		s.Conclude(engine.Good, "Disrupted", "%'s election cost % its leadership, although % %", f.rival.Node, old, old, although)
 	}
 	s.Because(f.rival, "", "% starts an election, which raises its % to %", f.rival.Node, s.Epoch, f.rival.N)
 	if f.deposed.Node != old && f.deposed.Node != f.rival.Node && f.down.N != f.rival.N {
