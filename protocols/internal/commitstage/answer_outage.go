@@ -219,14 +219,15 @@ func (r *run) explainAbsence(a *engine.Answer, absent []engine.NodeID) {
 	a.Because(r.Past.Present(), engine.At(id), "% cannot get a vote from %", n1, anyOf(absent)).Citing(r.claimApart(absent...)...)
 }
 
-// missed returns the first and the last of the latest transactions that have all timed out without a participant's vote, or nil.
+// missed returns the first and the last of the latest transactions that have all timed out without a participant's vote, or nil. A restart
+// of the coordinator ends such a series.
 func (r *run) missed(id engine.NodeID) (first, last *tx) {
 	for i := len(r.txs) - 1; i >= max(0, len(r.txs)-recent); i-- {
 		t := &r.txs[i]
 		if !r.decided(t).Happened() || !slices.Contains(t.participants(), id) {
 			continue
 		}
-		if !r.timedOut(t) || !slices.Contains(r.lateVoters(t), id) {
+		if !r.timedOut(t) || !slices.Contains(r.lateVoters(t), id) || last != nil && t.id.Life != last.id.Life {
 			break
 		}
 		first, last = t, cmp.Or(last, t)

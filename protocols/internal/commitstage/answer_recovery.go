@@ -163,13 +163,13 @@ func (r *run) explainRelease(a *engine.Answer, t *tx, w wait) {
 		return
 	}
 	sent := engine.Moment{Event: r.Past.Heard(id, by, engine.Moment{Event: w.ended.Event + 1}).N}
-	commits := r.commitsSent(t, by, id)
+	commits, responds := r.commitsSent(t, by, id), r.Past.Heard(by, id, engine.Moment{Event: sent.Event + 1}).Event == sent.Event
 	switch decided := r.decided(t); {
 	case sent.Event == decided.Event && cause.Between(decided, w.ended) > r.slack(t):
 		a.Explain("The wait ended when % handled the decision that % had sent at %.", id, by, decided.At)
 	case sent.Event == decided.Event:
 		a.Explain("The wait ended once % had decided.", by)
-	case inStep(commits, sent).Happened() && commits[0].Event < sent.Event:
+	case inStep(commits, sent).Happened() && commits[0].Event < sent.Event && !responds:
 		a.Explain("The wait ended when a Commit that % had resent got through to %.", by, id).
 			Citing(engine.Claim{Kind: engine.ClaimsResent, Node: by, Peer: id, Item: "Commit", Since: commits[0], At: inStep(commits, sent)})
 	case len(r.inquiries(t, id).Before(sent)) > 0:

@@ -60,6 +60,9 @@ func (r *report) absence(step Step) obstruction {
 	if len(claims) < 2 { // of two running services, neither is the one that is cut off
 		return obstruction{}
 	}
+	if len(claims) == 2 {
+		return is("is cut off from every other running service", claims...)
+	}
 	return is("is cut off from every other service", claims...)
 }
 

@@ -93,14 +93,18 @@ func (r *report) stillTimingOut() *progress {
 	if !t.gaveUp.Happened() || p.job.Phase != cancelled || p.job.Back || r.overridden(p) {
 		return nil
 	}
-	if slices.ContainsFunc(r.open, func(next *progress) bool { return next.N > p.N && next.job.passed(t.step) }) {
+	if slices.ContainsFunc(r.open, func(q *progress) bool { return q.N > p.N && q.job.passed(t.step) }) {
 		return nil
 	}
 	// Compensations may get through while the step's own requests don't.
 	undelivered := slices.ContainsFunc(r.Running.InFlight(), func(e engine.Envelope) bool { return e.Body == Request{Order: p.Order, Step: t.step} })
 	previous := r.progressOf(Order{N: p.N - 1})
 	recurs := (r.Impaired || len(t.errors) > 0) && previous.job.Phase == cancelled && r.timeoutOf(previous).step == t.step
-	failsAgain := r.memo(r.progressOf(Order{N: p.N + 1}), memoFailed, t.step).Happened()
+	next := r.progressOf(Order{N: p.N + 1})
+	failsAgain := r.memo(next, memoFailed, t.step).Happened()
+	if failsAgain && len(t.errors) == 0 && next.doomed() { // its compensation is a newer story, with another cause
+		return nil
+	}
 	if !r.anySlowSince(t) && !undelivered && !recurs && !failsAgain && !r.failing(t.step) {
 		return nil
 	}
@@ -139,7 +143,8 @@ func (r *report) explainOutage() bool {
 			continue
 		}
 		if r.runs(o.service.at()) {
-			a.Conclude(engine.Degraded, "Cut off", "No new order can complete while %", strings.TrimSuffix(o.clause, " from every other service")).Citing(o.claims...)
+			clause, _, _ := strings.Cut(o.clause, " from every")
+			a.Conclude(engine.Degraded, "Cut off", "No new order can complete while %", clause).Citing(o.claims...)
 			a.Explain("% is running, but every order needs a link that delivers nothing.", o.service.title())
 		} else {
 			a.Conclude(engine.Degraded, "Unavailable", "No new order can complete while %", o.clause)
