@@ -41,6 +41,8 @@ type Registry struct {
 	Source func(m engine.Moment) engine.NodeID
 	// Keeps may conclude why the registry still gives a caller a dead instance, and reports whether it did.
 	Keeps func(r Removal, caller engine.NodeID) bool
+	// Queued reports whether an open operation only waits for its turn, as for another instance's lock. It is optional.
+	Queued func(op engine.Op) bool
 }
 
 // An entry is an instance in a caller's list, or missing from it.

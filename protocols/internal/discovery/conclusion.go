@@ -13,7 +13,9 @@ import (
 // conclude describes the worst problem that continues, or else the last one that has ended.
 func (s *survey) conclude() {
 	now := s.Past.Present()
-	others := cause.Service(&s.Snapshot, window, func(op engine.Op) bool { return !isCall(op) && cause.Runs(&s.Snapshot, op.Client) })
+	others := cause.Service(&s.Snapshot, window, func(op engine.Op) bool {
+		return !isCall(op) && cause.Runs(&s.Snapshot, op.Client) && (s.Queued == nil || !s.Queued(op))
+	})
 	switch {
 	case s.Serving == 0 && !cause.LastFault(s.Past).Happened(): // the cluster is still starting
 		return

@@ -84,6 +84,7 @@ func explainProgress(a *engine.Answer, master *replica) {
 		elected = elections.Last(nil)
 	}
 	holder := master.cell.holder(lockIn(granted))
+	afterLease := engine.Duration(delay.Called.At-max(granted.At, elected.At)) > p.Lease // so the delay is an episode of its own
 	switch {
 	case a.Member(holder).Slow && delay.Took > 0:
 		a.Conclude(engine.Degraded, "Slow holder", "% keeps the lock, although a write takes it %", holder, delay.Took)
@@ -95,6 +96,9 @@ func explainProgress(a *engine.Answer, master *replica) {
 		a.Explain("Each write carries a sequencer with the lock's generation, which serves as a fencing token.")
 		explainLostLock(a, fenced)
 		a.Because(fenced, "", "%'s write arrives with the stale generation %, and % rejects it", cause.Subject(fenced), fenced.N, fenced.Node)
+	case delay.Took > 0 && (!previous.Happened() && !elected.Happened() || afterLease):
+		a.Conclude(engine.Good, "Responding again", "%'s write took %, and the lock did not change hands", delay.Called.Node, delay.Took)
+		delay.Because(a)
 	case previous.Happened() && granted.Event > elected.Event:
 		explainHandover(a, previous, granted)
 	case elected.Happened():
@@ -105,9 +109,6 @@ func explainProgress(a *engine.Answer, master *replica) {
 		a.Explain("Sessions and locks are in the cell's log, so they outlive a master.")
 		a.Because(elected, "", "% becomes the master, and gives each session a full lease", elected.Node)
 		becauseLastWrite(a)
-	case delay.Took > 0:
-		a.Conclude(engine.Good, "Responding again", "%'s write took %, and the lock did not change hands", delay.Called.Node, delay.Took)
-		delay.Because(a)
 	default:
 		a.Conclude(engine.Good, "Exclusive", "No write was accepted after a later lock holder's")
 		becauseGranted(a, granted)

@@ -28,11 +28,13 @@ func explainNoMaster(a *engine.Answer) {
 		a.Label = "No quorum"
 		a.Explain("A master needs a majority of the cell, and no running replica can reach one.")
 	}
-	becauseLastWrite(a)
 	for _, c := range engine.Each[*client](a.Running) {
 		if becauseInJeopardy(a, c) {
 			break
 		}
+	}
+	if len(a.Why) == 0 {
+		becauseLastWrite(a)
 	}
 	a.Because(a.Past.Present(), engine.AtName("Chubby cell"), "No replica can renew a session or grant a lock")
 }
@@ -101,11 +103,12 @@ func explainBlockedClient(a *engine.Answer, master *replica) bool {
 	return cutOff != nil
 }
 
-// isOverdue reports whether a client's operation has had no response for several timeouts. Waiting for a held lock doesn't count, and
-// neither does preparing a write.
+// isOverdue reports whether a client's operation has had no response for several timeouts. Waiting for another client's lock doesn't
+// count, and neither does preparing a write.
 func isOverdue(a *engine.Answer, c *client, master *replica) bool {
 	t := &c.task
-	queued, preparing := t.Do == acquire && master.cell.held(0, t.Lock), t.Do == write && !t.Sent
+	queued := t.Do == acquire && master.cell.held(0, t.Lock) && !master.cell.held(c.ID, t.Lock)
+	preparing := t.Do == write && !t.Sent
 	return t.Op != 0 && !queued && !preparing && a.Since(a.Past.Called(t.Op)) > c.Params.Work+3*c.Params.Timeout
 }
 

@@ -112,3 +112,6 @@ func (a *Answer) outcome() any {
 	}
 	return Busy{}
 }
+
+// Waits marks Acquire as a command that stays open in a healthy cell, for as long as another client holds the lock.
+func (Acquire) Waits() {}

@@ -29,7 +29,7 @@ func answer(a *engine.Answer) {
 		Hung: instancesThatHang(&a.Snapshot, true)}
 	for id, n := range engine.Each[*server](a.Running) {
 		if n.ready && n.leads() && !a.Member(id).Paused {
-			r.Serving = id
+			r.Serving, r.Queued = id, n.queues
 		}
 	}
 	for id, c := range engine.Each[*caller](a.Running) {
@@ -58,6 +58,13 @@ func answer(a *engine.Answer) {
 	}
 	lookups := cause.Service(&a.Snapshot, fleet.Patience, func(op engine.Op) bool { _, is := op.In.(fleet.Lookup); return is })
 	a.Count("Failed lookups", "%", lookups.Failed).Noting("of %", lookups.Sent).When(lookups.Failed > 0, engine.Degraded)
+}
+
+// queues reports whether an operation asks for a lock that another instance holds.
+func (n *server) queues(op engine.Op) bool {
+	request, is := op.In.(Lock)
+	k := n.Locks.Lock(request.Key)
+	return is && k != nil && k.Holder != 0 && k.Holder != op.Client
 }
 
 // explainUnreportedChecks concludes anew if a caller lists an instance whose agent can't reach any server.

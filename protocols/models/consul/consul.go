@@ -71,6 +71,9 @@ type (
 	}
 )
 
+// Waits marks Lock as a command that stays open in a healthy cluster, for as long as another instance holds the lock.
+func (Lock) Waits() {}
+
 // Results of these commands.
 type (
 	// Told acknowledges Health.
