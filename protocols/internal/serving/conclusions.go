@@ -43,8 +43,9 @@ func (t *Traffic) Unreachable(a *engine.Answer, front engine.NodeID, barrier, co
 	a.Conclude(engine.Degraded, "Unavailable", "%, so %", barrier, consequence)
 	if last := t.Latest.Last; last.Event > t.LastSuccess.Event && a.Since(last) < Window {
 		a.Because(last, "", "A request from % fails", last.Node)
+	} else {
+		a.Because(t.LastSuccess, "", "This is the last request that succeeds")
 	}
-	a.Because(t.LastSuccess, "", "This is the last request that succeeds")
 	a.Because(a.Past.Present(), engine.At(front), "Clients have no other way to the service than through %", front)
 }
 

@@ -21,6 +21,7 @@ const spellMin = 3
 // requests hang instead of failing.
 type Spell struct {
 	First, Last engine.Moment // the earliest and the latest failure; Value is the result
+	Sent        engine.Moment // the earliest call of a request that failed
 	Count       int
 }
 
@@ -116,7 +117,7 @@ func Measure(s *engine.Snapshot, since engine.Moment, overdue engine.Duration, m
 		if engine.Duration(spellBegan-r.called.At) >= Window {
 			spell = Spell{}
 		}
-		spellBegan = r.called.At
+		spellBegan, spell.Sent = r.called.At, r.called
 		spell.add(r.ended)
 		if spell.Count == t.Failed {
 			t.Latest = spell

@@ -5,6 +5,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/callers"
 	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/prose"
 	"quorumlab/protocols/internal/registerstage"
@@ -70,6 +71,7 @@ func answer(a *engine.Answer) {
 	case service.Slowest >= patience:
 		a.Conclude(engine.Good, "Recovered", "No read was stale, but a request took %", service.Slowest)
 		a.Explain("A client waits for the replica that it asked, and that one waits for a majority.")
+		callers.LastDelay(a, service.Slowest-1, nil).Because(a)
 		becauseServed(a)
 	case service.Acknowledged > 0:
 		a.Conclude(engine.Good, "No stale read", "No read has missed an acknowledged write")

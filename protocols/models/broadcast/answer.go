@@ -101,7 +101,7 @@ func restartOf(a *engine.Answer, id engine.NodeID) engine.Moment {
 
 // explainRestart describes processes that can't rejoin, by one that has refused to broadcast if there is one.
 func explainRestart(a *engine.Answer, restarted []engine.NodeID) {
-	refusal := a.Service(overdue, func(op engine.Op) bool { return op.Out == any(Stopped{}) && slices.Contains(restarted, op.Client) }).LastFailure
+	refusal := a.Service(overdue, func(op engine.Op) bool { return op.Out == any(Stopped{}) && slices.Contains(restarted, op.Client) }).FirstFailure
 	id, label := restarted[0], "Left out"
 	if refusal.Happened() {
 		id, label = refusal.Node, "Can't rejoin"
@@ -110,6 +110,8 @@ func explainRestart(a *engine.Answer, restarted []engine.NodeID) {
 	a.Explain("These algorithms assume that a crash is permanent.")
 	explainStopped(a)
 	a.Because(restartOf(a, id), "", "% restarts, but is no longer a correct process", id)
+	ignored := a.Past.Handled(Data{}).From(restartOf(a, id)).First(func(m engine.Moment) bool { return m.Node == id })
+	a.Because(ignored, "", "% ignores a message from %", id, ignored.Peer)
 	a.Because(refusal, "", "% refuses to broadcast", id)
 	a.Because(a.Past.Present(), engine.At(id), "% delivers nothing any more", id)
 }

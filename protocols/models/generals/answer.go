@@ -29,7 +29,7 @@ func calledOffOf(a *engine.Answer) (calledOff engine.Moments) {
 }
 
 // attacksOf counts the joint attacks, and returns the attacks that the other general neither joined nor is about to join. An attack
-// is neither while the other has committed to it, but is paused. That general is late.
+// is neither while the other has committed to it, but is paused or driven by hand. That general is late.
 func attacksOf(a *engine.Answer) (joint int, alone engine.Moments, late engine.NodeID) {
 	attacks, attackers := a.Past.Remembered(attackTopic), map[int64]int{}
 	for _, m := range attacks {
@@ -41,7 +41,7 @@ func attacksOf(a *engine.Answer) (joint int, alone engine.Moments, late engine.N
 			continue
 		}
 		attackers[int64(g.dawn)]++
-		if a.Member(id).Paused {
+		if !a.Links.Passes(id, id) {
 			late = id
 			dawns--
 		}
@@ -68,7 +68,7 @@ func answer(a *engine.Answer) {
 
 	now, field := a.Past.Present(), engine.AtName("battlefield")
 	howMany := say.Count(len(calledOff), "attack was", "attacks were") + " called off, because the handshake was incomplete at dawn."
-	switch stopped := a.Select(func(m engine.Member) bool { return m.Down || m.Paused }); {
+	switch stopped := a.Select(func(m engine.Member) bool { return !a.Links.Passes(m.ID, m.ID) }); {
 	case lone > 0:
 		explainLoneAttack(a, alone[0])
 		explainRepair(a, alone)
@@ -76,9 +76,6 @@ func answer(a *engine.Answer) {
 		a.Conclude(engine.Degraded, "No attack", "No joint attack is possible while % not running", prose.NodesThat(stopped, "is", "are"))
 		if late != 0 {
 			a.Explain("% has committed to an attack that the other general has begun, and joins it only when it resumes.", late)
-		}
-		if failing {
-			explainRetreat(a, retreat)
 		}
 		a.Because(now, field, "The handshake needs both generals")
 	case failing:
@@ -116,7 +113,7 @@ func explainLoneAttack(a *engine.Answer, attack engine.Moment) {
 	sent, received := a.Past.Sent(LastMessenger{}).First(ofPlan), a.Past.Handled(LastMessenger{}).First(ofPlan)
 	a.Because(sent, "", "% sends the last message. It expects no reply, so it commits to the attack", sent.Node)
 	crashed := actions.From(sent).First(func(m engine.Moment) bool { return engine.Is("crash", "lose")(m) && m.Node == other }).Happened()
-	outage := cause.Outage(actions, other)
+	outage, inTime := cause.Outage(actions, other), received.Happened() && int64(received.At) < attack.N
 	switch {
 	case crashed || engine.Is("crash", "lose")(outage):
 		a.Conclude(engine.Broken, "Left alone", "% attacked alone, because % crashed before dawn", loner, other)
@@ -126,7 +123,10 @@ func explainLoneAttack(a *engine.Answer, attack engine.Moment) {
 		a.Conclude(engine.Broken, "Missed the dawn", "% attacked alone, because % was paused until after dawn", loner, other)
 		a.Explain("Some message is always the last, and its sender can't know whether it was read.")
 		a.Because(attack, engine.At(other), "% is paused, and has not read the message by dawn", other)
-	case received.Happened() && int64(received.At) < attack.N:
+	case inTime && !actions.First(engine.Is("restart")).Happened():
+		a.Conclude(engine.Broken, "Missed the dawn", "% attacked alone, because % did not act at dawn", loner, other)
+		a.Because(received, "", "% receives the message in time", other)
+	case inTime:
 		a.Conclude(engine.Broken, "Plan ignored", "% attacked alone, because % ignored its last message", loner, other)
 		a.Explain("A general who restarts numbers its plans from 1 again, so the other takes them for old ones.")
 		a.Because(received, "", "% receives the message, but doesn't commit", other)
@@ -144,6 +144,5 @@ func explainRepair(a *engine.Answer, alone engine.Moments) {
 	joint := a.Past.Remembered(attackTopic).From(repair).From(engine.Moment{Event: alone.Last(nil).Event + 1}).First(nil)
 	if repair.Happened() && joint.Happened() {
 		a.Explain("They have attacked together since, but that can't undo a lone attack.")
-		a.Because(joint, engine.AtName("battlefield"), "The last message arrives in time again, and both attack together")
 	}
 }

@@ -60,8 +60,8 @@ func answer(a *engine.Answer) {
 		explainTurns(a, turns, service.Slowest, patience)
 		return
 	}
-	turn(a, turns.Last(nil))
 	if next == nil {
+		turn(a, turns.Last(nil))
 		a.Because(a.Past.Present(), "", "A new request would need a reply from every process")
 		return
 	}

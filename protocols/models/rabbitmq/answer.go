@@ -5,6 +5,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
+	"quorumlab/protocols/internal/callers"
 	"quorumlab/protocols/internal/cause"
 	"quorumlab/protocols/internal/serving"
 )
@@ -248,6 +249,7 @@ func explainProgress(a *engine.Answer, published *cause.Clients) {
 	case published.Slowest >= serving.Window:
 		a.Conclude(engine.Good, "Confirming again", safe)
 		a.Explain("The publisher had to wait up to % for a confirm.", published.Slowest)
+		callers.LastDelay(a, published.Slowest-1, nil).Because(a)
 		a.Because(published.LastSuccess, "", "% gets its latest confirm", published.LastSuccess.Node)
 	default:
 		a.Conclude(engine.Good, "Nothing lost", safe)

@@ -13,6 +13,9 @@ const (
 	late    = "late"    // a response arrives after it has stopped waiting
 )
 
+// queueBegan is the topic under which a service remembers a call that is the first in its queue.
+const queueBegan = "queue"
+
 // busyCalls is how many recent calls it takes to speak of rates.
 const busyCalls = 10
 
@@ -199,8 +202,10 @@ func explainOverload(a *engine.Answer, t *serving.Traffic, n *service, repaired 
 		a.Conclude(engine.Degraded, "Overloaded", "% can't keep up, and retries only add to its queue", n.ID)
 	default:
 		a.Conclude(engine.Degraded, "Overloaded", "% can't keep up, and %", n.ID, t.Failures("calls"))
-		a.Because(t.Latest.First, "", "A call fails")
+		a.Because(t.Latest.Last, "", "A call fails")
 	}
+	began := a.Past.Remembered(queueBegan).Last(func(m engine.Moment) bool { return m.Node == n.ID })
+	a.Because(began, "", "A queue forms at %, and does not empty again", n.ID)
 	if retries > 0 {
 		becauseRetried(a)
 	}

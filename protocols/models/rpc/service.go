@@ -99,6 +99,8 @@ func (s *service) request(from engine.NodeID, e Request, now engine.Time, out *e
 	s.shed(refused, out)
 	if worker > 0 {
 		s.begin(worker, now, out)
+	} else if len(s.station.Queue()) == 1 {
+		out.Remember(queueBegan, "", 0)
 	}
 }
 

@@ -64,8 +64,9 @@ func answer(a *engine.Answer) {
 		callers.ConcludeLostDisk(a, "payments", "transfer", "The payments service keeps the only record of its payments.")
 	case obstacle != 0:
 		a.Conclude(engine.Degraded, "Unavailable", "No attack has succeeded, but transfers can't get through")
-		callers.BecauseLastSuccess(a, transfers.LastSuccess)
-		callers.BecauseSent(a, transfers.Stuck)
+		if callers.BecauseSent(a, transfers.Stuck); len(a.Why) == 0 {
+			callers.BecauseLastSuccess(a, transfers.LastSuccess)
+		}
 		a.Because(a.Past.Present(), engine.At(obstacle), "The user's next transfer has to wait until packets get through to %", obstacle)
 	case transfers.Failing && !transfers.Stuck.Failed():
 		a.Conclude(engine.Degraded, "Waiting", "No attack has succeeded, but a transfer gets no response")

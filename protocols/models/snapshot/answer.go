@@ -129,6 +129,20 @@ func explainNextSnapshot(a *engine.Answer, all int) {
 	label, how := leakOf(a, a.Past.Present())
 	a.Conclude(engine.Degraded, label, "A new snapshot would find %, but the system started with %", dollars(held), dollars(all))
 	a.Explain("%", how)
+	if undelivered(a) > 0 {
+		a.Why = a.Why[max(0, len(a.Why)-1):]
+		becauseUndelivered(a)
+	}
+}
+
+// becauseUndelivered adds the first transfer that has not arrived.
+func becauseUndelivered(a *engine.Answer) {
+	arrived := map[int64]bool{} // by the event that sent it
+	for _, m := range a.Past.Handled(Transfer{}) {
+		arrived[a.Past.Heard(m.Node, m.Peer, engine.Moment{Event: m.Event + 1}).N] = true
+	}
+	sent := a.Past.Sent(Transfer{}).First(func(m engine.Moment) bool { return !arrived[m.Event] })
+	a.Because(sent, "", "% sends % a transfer that does not arrive", sent.Node, sent.Peer)
 }
 
 // obstacle says what keeps a marker from crossing some channel, as a clause. It returns "" if nothing does.

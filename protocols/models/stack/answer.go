@@ -89,7 +89,9 @@ func explainOutage(a *engine.Answer, t *serving.Traffic, missing string, lastOrd
 	switch now, shoppers := a.Past.Present(), engine.At(engine.ID(clients, 1)); {
 	case missing != "":
 		a.Label = "No " + missing
-		a.Because(lastOrder, "", "The last order so far is confirmed")
+		if len(a.Why) == 0 {
+			a.Because(lastOrder, "", "The last order so far is confirmed")
+		}
 		a.Because(now, shoppers, "An order can't reach any %", missing)
 	case withoutDatabase(a):
 		a.Label = "No database"
@@ -129,6 +131,7 @@ func explainServing(a *engine.Answer, t *serving.Traffic) {
 		a.Because(skip, "", "A request to % times out, so % skips it and tries elsewhere", skip.Text, skip.Node)
 	case t.Failed > 0:
 		a.Conclude(engine.Good, "Responding again", "The shop is serving again, and has every confirmed order")
+		a.Because(t.Latest.Sent, "", "% sends a request that will fail", t.Latest.Sent.Node)
 		a.Because(t.Latest.First, "", "A request fails")
 	case delay.Took > 0:
 		a.Conclude(engine.Good, "Delayed", "A request took %, but the shop has every confirmed order", delay.Took)

@@ -81,11 +81,9 @@ func (r *report) restarted(id engine.NodeID, since engine.Moment) bool {
 
 // absence says why no message can reach a process from the TM, or returns "".
 func (r *report) absence(id engine.NodeID) string {
-	switch m := r.Member(id); {
-	case m.Down:
-		return "is down"
-	case m.Paused:
-		return "is paused"
+	switch {
+	case !r.runs(id):
+		return cause.Absence(&r.Snapshot, id)
 	case cause.Severed(&r.Snapshot, r.id, id):
 		return "is cut off from the TM"
 	}
@@ -208,8 +206,10 @@ func (r *report) explainUndecided() {
 	tally := engine.Sprint("has Prepared from % of % RMs", len(heard), len(r.rms))
 	switch {
 	case !r.runs(r.id) && len(r.in[prepared]) > 0:
-		id := r.in[prepared][0]
-		r.Conclude(engine.Degraded, "Blocked", "% is prepared, and cannot decide without the TM", id)
+		id := slices.MinFunc(r.in[prepared], func(x, y engine.NodeID) int { // the one that has waited longest
+			return int(r.last(RMPrepare{}, x).Event - r.last(RMPrepare{}, y).Event)
+		})
+		r.Conclude(engine.Degraded, "Blocked", "A prepared RM cannot decide without the TM")
 		r.Explain("The TM %, and has no decision to give.", r.absence(r.id))
 		r.becausePrepared(id)
 		r.Because(r.Past.Present(), engine.At(id).Row("actions"), "Only a message from the TM can end %'s wait", id)

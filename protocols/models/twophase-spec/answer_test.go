@@ -12,7 +12,7 @@ func TestAnswers(t *testing.T) {
 		"degraded: After r3 aborts, no RM can commit; 0 committed, 1 aborted",
 		"good: The TM aborted, and 3 of 3 RMs have followed it; 0 committed, 3 aborted",
 		"good: The TM committed, and 3 of 3 RMs have followed it; 3 committed, 0 aborted",
-		"degraded: r1 is prepared, and cannot decide without the TM; 0 committed, 0 aborted",
+		"degraded: A prepared RM cannot decide without the TM; 0 committed, 0 aborted",
 	} {
 		rec, in := stagetest.Sandbox(t, &Protocol, ""), Protocol.Sandbox.Incidents[i]
 		rec.Run(engine.Time(10 * engine.Minute))
