@@ -56,6 +56,7 @@ func TestEndCardsAgreeWithTheLessons(t *testing.T) {
 		{"commit-or-saga/locks", "main", []string{"Total balance: unchanged\n"}},
 		{"interview/as-one", "main", []string{"Total balance: unchanged\n"}},
 		{"find-a-bad-run/forty-gone", "main", []string{"Total balance: $60 $40 missing", "is delayed"}},
+		{"fencing/service", "main", []string{"good: "}}, // c2 only waits for the lock that c1 holds
 		{"metrics/woken", "main", []string{"Time to alert: 6 min"}},
 		{"retries/writers", "main", []string{"Retries: 1706 "}}, // the server receives 1,806 puts for 100 updates
 	} {

@@ -13,11 +13,14 @@ import (
 func answer(a *engine.Answer) {
 	turns := slices.DeleteFunc(slices.Clone(a.Past.Statuses()), func(m engine.Moment) bool { return m.Name != "inside" })
 	var waiting int
-	var next process // the waiting process with the earliest request, unless it is paused
+	var next process // the process that has waited longest, unless it is paused
+	requested := func(n process) engine.Moment {
+		return a.Past.Sent(Request{}).Last(func(m engine.Moment) bool { return m.Node == n.state().mine.Node })
+	}
 	for id, n := range engine.Each[process](a.Running) {
 		if s := n.state(); s.op != 0 && !s.inside {
 			waiting++
-			if !a.Member(id).Paused && (next == nil || s.mine.compare(next.state().mine) < 0) {
+			if !a.Member(id).Paused && (next == nil || requested(n).Event < requested(next).Event) {
 				next = n
 			}
 		}
@@ -66,7 +69,7 @@ func answer(a *engine.Answer) {
 		return
 	}
 	id := next.state().mine.Node
-	a.Because(a.Past.Sent(Request{}).Last(func(m engine.Moment) bool { return m.Node == id }), "", "% requests the lock", id)
+	a.Because(requested(next), "", "% requests the lock", id)
 	a.Because(a.Past.Present(), engine.At(id), "% is still waiting: %", id, next.awaited())
 }
 
@@ -91,7 +94,7 @@ func replyCount(replies, others int) string {
 	return engine.Sprint("it has % of %", replies, say.Count(others, "reply", "replies"))
 }
 
-// explainTurns describes processes that take turns. After a delay, it shows the first turns since the last repair.
+// explainTurns describes processes that take turns. After a delay, it shows the slowest request, and the turns from its own on.
 func explainTurns(a *engine.Answer, turns engine.Moments, slowest, patience engine.Duration) {
 	const shown = 3
 	from := max(0, len(turns)-shown)
@@ -99,8 +102,12 @@ func explainTurns(a *engine.Answer, turns engine.Moments, slowest, patience engi
 		a.Conclude(engine.Good, "Taking turns", "The processes get the lock one at a time, in timestamp order")
 	} else {
 		a.Conclude(engine.Good, "Delayed", "Requests had to wait, but the processes take turns again")
-		if repair := cause.LastRepair(a.Past.Actions()); repair.Happened() {
-			from = min(from, len(turns.Before(repair)))
+		for op := range a.Recent(a.History.Count()) {
+			if called := a.Past.Called(op.ID); cause.Between(called, a.Past.Returned(op.ID)) == slowest {
+				a.Because(called, "", "% wants the lock, and has to wait", op.Client)
+				from = min(from, max(0, len(turns.Before(a.Past.Returned(op.ID)))-1))
+				break
+			}
 		}
 	}
 	a.Explain("The slowest request took %, including its own turn.", slowest)

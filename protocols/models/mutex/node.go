@@ -69,7 +69,7 @@ func (n *node) enterInTurn(out *engine.Out) {
 }
 
 func (n *node) awaited() string {
-	if first := n.queue[0]; first != n.mine {
+	if first := n.queue[0]; first != n.mine && n.answers() == len(n.Peers()) {
 		return first.Node.String() + "'s request is still first in its queue"
 	}
 	return replyCount(n.answers(), len(n.Peers()))

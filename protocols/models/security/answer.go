@@ -1,6 +1,7 @@
 package security
 
 import (
+	"slices"
 	"strings"
 
 	"quorumlab/protocols/engine"
@@ -85,7 +86,6 @@ func answer(a *engine.Answer) {
 }
 
 // obstacleOf returns a node that a user's next transfer needs, and that packets don't get through to. It returns 0 if there is none.
-// Of several, it returns the one that was cut off first, because the outage began with it.
 func obstacleOf(a *engine.Answer) engine.NodeID {
 	network := engine.ID('x', 1) // it carries every packet
 	needed := []engine.NodeID{network, engine.ID('p', 1)}
@@ -106,15 +106,10 @@ func obstacleOf(a *engine.Answer) engine.NodeID {
 			needed = append(needed, engine.ID('i', 1))
 		}
 	}
-	var obstacle engine.NodeID
-	var earliest engine.Moment
-	for _, id := range needed {
-		fault := cause.FellSilent(a.Past, network, id, a.Past.Present())
-		if unreachable(id) && (obstacle == 0 || fault.Event < earliest.Event) {
-			obstacle, earliest = id, fault
-		}
+	if i := slices.IndexFunc(needed, unreachable); i >= 0 {
+		return needed[i]
 	}
-	return obstacle
+	return 0
 }
 
 // explainSafety covers a system that serves, and in which no attack has succeeded. It tells what became of the latest one.
