@@ -39,7 +39,6 @@ func (r *run) explainWithoutCoordinator(a *engine.Answer) {
 		r.becauseLast(a, n1)
 	}
 	r.mentionStopped(a, r.focus)
-	r.mentionAbsent(a, r.focus)
 	r.becauseIrreplaceable(a)
 }
 
@@ -82,19 +81,6 @@ func (r *run) mentionStopped(a *engine.Answer, t *tx) {
 	}
 }
 
-// mentionAbsent names the participants that the coordinator would miss even if it were back, except those that mentionStopped names.
-func (r *run) mentionAbsent(a *engine.Answer, t *tx) {
-	absent := only(r.needed(), func(id engine.NodeID) bool {
-		if !r.runs(id) {
-			return r.doubt(id, t) == nil
-		}
-		return r.runs(bank.CoordinatorID()) && !r.isCutOff() && r.isApart(id)
-	})
-	if len(absent) > 0 {
-		a.Explain("% unavailable too.", subject(absent, "is", "are"))
-	}
-}
-
 // explainTermination is for a transaction whose outcome a participant reached, in a step, while the coordinator was gone.
 func (r *run) explainTermination(a *engine.Answer, t *tx, step, gone engine.Moment) {
 	n1, how := bank.CoordinatorID(), r.decision(step)
@@ -128,7 +114,6 @@ func (r *run) explainTermination(a *engine.Answer, t *tx, step, gone engine.Mome
 		a.Verdict, a.Label = engine.Degraded, either(how.N == guessed, a.Label, "No coordinator")
 		_, state := r.coordinatorState()
 		a.Explain("New transfers still need %, which %.", n1, state).Citing(r.claimApart(r.needed()...)...)
-		r.mentionAbsent(a, t)
 	}
 	r.becauseVoted(a, t, r.votersBefore(t, step))
 	if r.protocol == ThreePhase && !r.written(t).First(wrote(bank.Committing, n1)).Happened() {

@@ -83,9 +83,9 @@ func (r *run) concludeDrift(a *engine.Answer, drift int64) {
 // explainLostDisk is for participants that have lost their accounts.
 func (r *run) explainLostDisk(a *engine.Answer, wiped []engine.NodeID, drift int64) {
 	id := wiped[0]
-	if drift != 0 {
+	if len(a.Lost) == 0 {
 		r.concludeDrift(a, drift)
-		a.Label = "Wrong balances" // whether money is lost or created depends only on the moment
+		a.Label = "Data lost" // whether the total is too high, too low or right depends only on the moment
 	} else {
 		a.Conclude(engine.Broken, "Data lost", "The accounts of % are gone, with transfers that had committed", who(wiped)).
 			Citing(engine.Claim{Kind: engine.ClaimsCommitted, Op: a.Lost[0].Op, At: r.Past.Present()})

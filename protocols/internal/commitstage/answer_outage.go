@@ -46,7 +46,6 @@ func (r *run) explainStranded(a *engine.Answer, stranded []engine.NodeID, starve
 	}
 	a.Explain("No running participant is blocked, but every transfer has to go through %.", n1)
 	r.mentionStopped(a, r.focus)
-	r.mentionAbsent(a, r.focus)
 	if starved != nil {
 		r.becauseStarved(a, starved)
 		return

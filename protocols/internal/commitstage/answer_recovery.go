@@ -105,7 +105,10 @@ func (r *run) learnedLate(t *tx) bool {
 // wasHeldUp reports whether a participant had to ask for the outcome, or was in doubt for longer than the protocol's rounds can take.
 func (r *run) wasHeldUp(t *tx) bool {
 	messages, w := engine.Duration(2+2*r.protocol), longest(r.waits(r.written(t)))
-	return settles(w.ended) && (len(r.inquiries(t, t.participants()...)) > 0 || w.length() > messages*r.slack(t))
+	asked := r.inquiries(t, t.participants()...).First(func(m engine.Moment) bool { // a node that restarts asks at once
+		return !r.Past.Actions().First(func(o engine.Moment) bool { return o.At == m.At && restarts(m.Node)(o) }).Happened()
+	})
+	return settles(w.ended) && (asked.Happened() || w.length() > messages*r.slack(t))
 }
 
 // timedOut reports whether the coordinator aborted a transaction for lack of a vote.
@@ -227,11 +230,11 @@ func (r *run) retried() *call {
 
 func (r *run) explainRetry(a *engine.Answer, c *call) {
 	b, _ := bank.BeginOf(c.ID, c.In)
-	sent, retry, returned := c.sends[0], c.sends[1], r.Past.Returned(c.ID)
+	sent, retry, returned := c.sends[0], c.sends.Last(nil), r.Past.Returned(c.ID)
 	outcome := either(c.Acknowledged(), "committed", "aborted")
 	claim := engine.Claim{Kind: engine.ClaimsCommitted, Op: c.ID, At: returned, Denied: !c.Acknowledged()}
 	a.Conclude(engine.Good, "Delayed", "% %, but % waited % for the response", b.Tx, outcome, c.Client, cause.Between(sent, returned)).Citing(claim)
-	a.Explain("Nothing was lost: the coordinator recognizes a repeated request, and runs it only once.")
+	a.Explain("It sent the request % times.", len(c.sends))
 	a.Because(sent, "", "% sends its request for %", c.Client, b.Tx)
 	a.Because(retry, "", "% has no response yet, and retries", c.Client).Citing(r.claimRetried(c, retry, retry)...)
 	a.Because(returned, engine.At(c.Client), "% learns that % %", c.Client, b.Tx, outcome).Citing(claim)

@@ -162,7 +162,7 @@ func (r *run) becauseVoted(a *engine.Answer, t *tx, voters []engine.NodeID) {
 
 // becauseOutrun adds the coordinator's own commit, if that came before a participant decided without it.
 func (r *run) becauseOutrun(a *engine.Answer, t *tx, step engine.Moment) {
-	if commit := r.decided(t); commit.Event < step.Event && r.has(bank.CoordinatorID(), t, bank.Committing) {
+	if commit := r.written(t).Before(step).First(wrote(bank.Committing, bank.CoordinatorID())); commit.Happened() {
 		r.becauseDecided(a, t, commit)
 	}
 }

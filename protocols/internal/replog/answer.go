@@ -5,7 +5,6 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
-	"quorumlab/protocols/internal/cause"
 )
 
 // stepsMax is how many steps an answer may have.
@@ -88,6 +87,8 @@ func (s *situation) countAll() {
 	writes := s.Count(noun+s.Committed, "%", s.committed).Noting("of %", s.writes).When(s.blocked.ID != 0, engine.Degraded)
 	if at := s.stuckAt(); at != nil && s.committedAt(s.blocked.ID) == 0 {
 		writes.Noting("of %; % is stuck at %", s.writes, s.Write(s.blocked.In), at.ID)
+	} else if s.refused > 0 {
+		writes.Noting("of %; % rejected", s.writes, s.refused)
 	}
 	s.CountLost(noun + "lost")
 }
@@ -136,20 +137,25 @@ func (s *situation) becauseOfCommit(commit engine.Moment) {
 		Citing(claimCommit(commit))
 }
 
-// explainHalt mentions the last halt of a server that is down, unless a step has. The page's step for the restart would
-// otherwise suggest that the server was back.
+// hasLasted reports whether a server has been down since it halted.
+func (s *situation) hasLasted(halt engine.Moment) bool {
+	restart := s.Past.Actions().From(after(halt)).First(func(m engine.Moment) bool { return m.Node == halt.Node && m.Name == "restart" })
+	return s.Member(halt.Node).Down && !restart.Happened()
+}
+
+// explainHalt mentions the last lasting halt that no step has. The page's step for the restart would otherwise suggest that the server
+// was back.
 func (s *situation) explainHalt() {
-	halt := s.Past.Remembered(topicHalt).Last(func(m engine.Moment) bool { return s.Member(m.Node).Down })
-	told := slices.ContainsFunc(s.Why, func(r engine.Reason) bool { return r.Moment.Event == halt.Event })
-	if halt.Happened() && !told && s.Title != "" {
+	halt := s.Past.Remembered(topicHalt).Last(func(m engine.Moment) bool {
+		return s.hasLasted(m) && !slices.ContainsFunc(s.Why, func(r engine.Reason) bool { return r.Moment.Event == m.Event })
+	})
+	if halt.Happened() && s.Title != "" {
 		s.Explain("% halted at %, after restarting without entries that it had stored.", halt.Node, halt.At)
 	}
 }
 
-// becauseHalted adds the last halt of a server that is still down.
+// becauseHalted adds the last lasting halt.
 func (s *situation) becauseHalted() {
-	m := s.Past.Remembered(topicHalt).Last(func(m engine.Moment) bool {
-		return s.Member(m.Node).Down && !cause.Outage(s.Past.Actions(), m.Node).Happened()
-	})
+	m := s.Past.Remembered(topicHalt).Last(s.hasLasted)
 	s.Because(m, "", "% has restarted without entries that it had stored, so it halts", m.Node)
 }

@@ -136,18 +136,23 @@ type contact struct {
 	away, back engine.Moment
 }
 
-func (s *situation) findContact() (c contact) {
+// findContact looks at one voter, or at all if only is 0.
+func (s *situation) findContact(only engine.NodeID) (c contact) {
 	leader, elected := s.active, s.electionOf(s.active)
 	var present []engine.NodeID
 	for _, x := range s.servers {
 		switch {
-		case !leader.countsVote(x.ID):
+		case !leader.countsVote(x.ID) || only != 0 && x.ID != only:
 		case !s.inContact(leader, x):
 			heard := s.Past.Heard(x.ID, leader.ID, s.afterPresent())
 			if s.Links.Passes(leader.ID, x.ID) && !s.silent(leader, x) {
 				heard = s.Past.Heard(leader.ID, x.ID, s.afterPresent())
 			}
-			c.lost = latest(c.lost, s.clickAfter(heard, x.ID, nil))
+			click := s.clickAfter(heard, x.ID, nil)
+			if halt := s.Past.Remembered(topicHalt).Last(at(x.ID)); halt.Happened() && s.hasLasted(halt) { // no later action stopped it
+				click = s.Past.Actions().Before(halt).Last(at(x.ID))
+			}
+			c.lost = latest(c.lost, click)
 		case s.supports(x, leader) && s.Past.Statuses().Before(elected).First(at(x.ID)).Happened(): // a new server is not back
 			present = append(present, x.ID)
 		}

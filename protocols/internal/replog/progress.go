@@ -9,7 +9,7 @@ import (
 
 // explainProgress tells the latest story of a cluster whose leader has a majority.
 func (s *situation) explainProgress() {
-	leader, c := s.active, s.findContact()
+	leader, c := s.active, s.findContact(0)
 	complete := leader.count(s.supporters(leader)) == leader.Count(func(engine.NodeID) bool { return true })
 	returned := len(c.returned) > 0 && c.away.Event > s.failover.won.Event
 	outlasted := returned && cause.Between(c.away, c.back) >= heartbeatsMissed*s.heartbeat
@@ -25,7 +25,7 @@ func (s *situation) explainProgress() {
 	case caughtUp:
 		s.explainCatchUp(c)
 	case s.failover.won.Event > c.lost.Event:
-		s.explainTakeover(c)
+		s.explainTakeover()
 	case !complete:
 		s.explainSurvival(c)
 	default:
@@ -254,6 +254,6 @@ func (s *situation) explainDiscard(d *discard) {
 	if s.failover.won.Happened() {
 		s.becauseCampaigned()
 	}
-	s.Because(s.elected, "", "% wins % % without % % % of its log", leader.ID, s.Epoch, leader.Epoch, d.Text, s.At, d.index)
+	s.Because(s.elected, "", "% wins % %", leader.ID, s.Epoch, leader.Epoch)
 	s.Because(d.first, logOf(d.first.Node), "% hears from %, and replaces % with %'s entries", d.first.Node, leader.ID, d.Text, leader.ID)
 }

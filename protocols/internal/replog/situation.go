@@ -21,6 +21,7 @@ type situation struct {
 	failover failover
 
 	writes, committed int
+	refused           int
 	decided           map[string]int // see committedRequests
 	// blocked is the oldest operation that cannot complete or is overdue, or the zero value.
 	blocked engine.Op

@@ -1,13 +1,9 @@
 package replog
 
-import (
-	"slices"
-
-	"quorumlab/protocols/engine"
-)
+import "quorumlab/protocols/engine"
 
 // explainTakeover explains the last change of leader.
-func (s *situation) explainTakeover(c contact) {
+func (s *situation) explainTakeover() {
 	f, took := s.failover, "took over"
 	if f.won.Node == f.old.Node {
 		took = "was elected again"
@@ -29,9 +25,9 @@ func (s *situation) explainTakeover(c contact) {
 	if x := s.disruptor(); x != nil && !s.inContact(x, s.active) {
 		s.Explain("% is out of contact with %, and is already in % %.", x.ID, s.active.ID, s.Epoch, x.Epoch).Citing(s.contacts(s.active)...)
 	}
-	switch {
+	switch c := s.findContact(f.old.Node); {
 	case s.Verdict != engine.Good:
-	case slices.Contains(c.returned, f.old.Node) && s.caughtUp(c):
+	case len(c.returned) > 0 && s.caughtUp(c):
 		s.Detail = s.Title + ". " + s.Detail
 		s.Conclude(engine.Good, "Leader rejoined", "% is back as a follower of %, and has caught up", f.old.Node, f.won.Node)
 		s.Why = s.Why[:min(len(s.Why), stepsMax-1)]
@@ -59,7 +55,12 @@ func (s *situation) explainDisruption() {
 	if f.down.N != f.rival.N {
 		s.Conclude(engine.Good, "Disrupted", "%'s election cost % its leadership, although % %", f.rival.Node, old, old, although)
 	}
-	s.Because(f.rival, "", "% starts an election, which raises its % to %", f.rival.Node, s.Epoch, f.rival.N)
+	first := s.Past.Statuses().First(func(m engine.Moment) bool { return m.Node == f.rival.Node && m.N > f.old.N && raisesEpoch(m) })
+	if first.Event < f.rival.Event {
+		s.Because(first, "", "% starts an election, and repeated attempts raise its % to %", first.Node, s.Epoch, f.rival.N)
+	} else {
+		s.Because(f.rival, "", "% starts an election, which raises its % to %", f.rival.Node, s.Epoch, f.rival.N)
+	}
 	if f.deposed.Node != old && f.deposed.Node != f.rival.Node && f.down.N != f.rival.N {
 		s.Because(f.deposed, "", "% adopts % %, which leaves % too few followers", f.deposed.Node, s.Epoch, f.deposed.N, old)
 	}

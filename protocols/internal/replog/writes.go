@@ -144,7 +144,9 @@ func (s *situation) countWrites() {
 		op := s.History.Op(id)
 		isWrite := s.Write(op.In) != ""
 		if isWrite && !cause.Unsent(&s.Snapshot, op) {
-			s.writes++
+			if s.writes++; op.Refused() {
+				s.refused++
+			}
 		}
 		if isWrite && (op.Acknowledged() || !op.Refused() && s.committedAt(id) > 0 && !s.hasTwin(id)) {
 			s.committed++

@@ -86,7 +86,11 @@ func (t teller) count(duel, stuck bool) {
 	if preempted == 0 {
 		started.Noting("none preempted")
 	}
-	a.Count("Servers that know", "%", len(t.knowing())).Noting("of %", len(t.Members)).When(stuck && len(t.chosen) > 0 && !t.masked, engine.Degraded)
+	know := a.Count("Servers that know", "%", len(t.knowing())).Noting("of %", len(t.Members)).
+		When(stuck && len(t.chosen) > 0 && !t.masked, engine.Degraded)
+	if last := t.learned.Last(nil); last.Happened() && len(t.knowing()) == 0 {
+		know.Noting("of %; % knew earlier", len(t.Members), last.Node)
+	}
 }
 
 // rival returns a ballot that chose a second value, or nil.

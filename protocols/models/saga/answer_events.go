@@ -63,7 +63,9 @@ func (r *report) timeoutOf(p *progress) timeout {
 	if p.job.Back { // the cancellation of an order that shipped anyway
 		t.step = Shipping
 	}
-	t.attempts = r.attempts(p, t.step, t.gaveUp)
+	// The Order service counts from its last restart.
+	resumed := r.milestones(p).Before(t.gaveUp).Last(func(m engine.Moment) bool { return m.Text == memoResumed })
+	t.attempts = r.attempts(p, t.step, t.gaveUp).From(resumed)
 	t.errors = matching(r.Past.Handled(Reply{}).From(t.attempts.First(nil)).Before(t.gaveUp), func(m engine.Moment) bool {
 		return m.Value == Reply{N: p.N, Step: t.step, Says: Failed}
 	})

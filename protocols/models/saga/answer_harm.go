@@ -82,11 +82,10 @@ func (r *report) explainLostDisk() bool {
 			continue
 		}
 		if wiped = append(wiped, step.subject()); len(wiped) <= 2 {
-			name := nameOf(uint32(last.N))
-			a.Because(last, "", "% records %, on its own disk only", step.title(), name).Citing(recorded(last))
 			gone := recorded(last).Not()
 			gone.At = a.Past.Present()
-			a.Because(gone.At, stepEnd(step), "%'s record of % is gone", step.title(), name).Citing(gone)
+			a.Because(last, stepEnd(step), "% records %, on its own disk only", step.title(), nameOf(uint32(last.N))).Citing(recorded(last), gone)
+			a.BecauseOf(r.Past.Actions().From(last).First(func(m engine.Moment) bool { return m.Node == last.Node && engine.Is("lose", "remove")(m) }))
 		}
 	}
 	if len(wiped) == 0 {
@@ -101,6 +100,9 @@ func (r *report) explainLostDisk() bool {
 	a.Explain("A saga coordinates the services, but does not replicate their data, so nothing can restore what % lost.", prose.List(wiped))
 	if len(a.Duplicated) > 0 && r.lostRecords(Ordering) {
 		a.Explain("Without its records, the Order service also took a repeated request for a new order, so a step was executed twice.")
+	}
+	if i := slices.IndexFunc(r.open, r.stalled); i >= 0 { // the counters include it
+		a.Explain("% is still open, and waits for %.", r.open[i].name(), r.awaited(r.open[i]).subject())
 	}
 	return true
 }

@@ -90,12 +90,3 @@ func (r *report) obstruction(from, to Step) obstruction {
 	}
 	return o
 }
-
-// mentionOthers names the services that are absent, besides the one that the answer is about.
-func (r *report) mentionOthers(missing Step) {
-	for other := Ordering; other <= Shipping; other++ {
-		if o := r.absence(other); o.service != 0 && other != missing {
-			r.a.Explain("Also, %.", o.clause).Citing(o.claims...)
-		}
-	}
-}

@@ -46,7 +46,6 @@ func (r *report) explainStall(p *progress) {
 		a.Conclude(engine.Degraded, "Waiting", "% is still waiting for %", p.name(), missing.subject())
 		a.Explain("The order stays open, but holds no database lock that would block other orders.")
 	}
-	r.mentionOthers(o.service)
 	r.becauseBegun(p)
 	if !r.becauseTurned(p) {
 		r.becauseShipped(p)
@@ -136,7 +135,12 @@ func (r *report) explainTimeouts(p *progress) {
 
 // explainOutage reports whether a customer can't be served although no order has stalled, and if so says why.
 func (r *report) explainOutage() bool {
-	a := r.a
+	a, customers := r.a, r.OfRole("customer")
+	// While no request reaches the Order service, no order misses another one.
+	reaches := func(id engine.NodeID) bool { return r.Links.Passes(id, Ordering.at()) }
+	if r.absence(Ordering).service == 0 && !slices.ContainsFunc(customers, reaches) && slices.ContainsFunc(customers, r.explainUnserved) {
+		return true
+	}
 	for step := Ordering; step <= Shipping; step++ {
 		o := r.obstruction(r.caller(step), step)
 		if o.service == 0 {
@@ -151,12 +155,11 @@ func (r *report) explainOutage() bool {
 			a.Explain("Every order needs %, which has no replica.", o.service.subject())
 			a.BecauseOf(r.Past.Actions().Last(func(m engine.Moment) bool { return m.Node == o.service.at() && engine.IsFault(m) }))
 		}
-		r.mentionOthers(o.service)
-		r.becauseWaiting(r.OfRole("customer")...)
+		r.becauseWaiting(customers...)
 		a.Because(a.Past.Present(), stepEnd(o.service), "%", strings.ToUpper(o.clause[:1])+o.clause[1:]).Citing(o.claims...)
 		return true
 	}
-	return slices.ContainsFunc(r.OfRole("customer"), r.explainUnserved)
+	return slices.ContainsFunc(customers, r.explainUnserved)
 }
 
 // explainUnserved reports whether a running customer is cut off or has waited too long, and if so says that.
