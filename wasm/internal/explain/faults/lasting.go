@@ -75,7 +75,10 @@ func (r *Run) Over(fault int, at engine.Time) bool {
 
 // Renews reports whether the change with an index does everything again that an earlier one did.
 func (r *Run) Renews(later, earlier int) bool {
-	lacks := func(line string) bool { return !slices.Contains(r.Changes[later].Lines, line) }
+	lacks := func(line string) bool {
+		line, _, _ = strings.Cut(line, " disk=") // how a node crashes makes no difference here
+		return !slices.Contains(r.Changes[later].Lines, line)
+	}
 	return !slices.ContainsFunc(r.Changes[earlier].Lines, lacks)
 }
 

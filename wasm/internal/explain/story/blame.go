@@ -76,27 +76,25 @@ func (t *Teller) blames(s Step) bool {
 func isTriggered(e *sim.Event) bool { return e.Kind == sim.KindCommand || e.Kind == sim.KindTimer }
 
 // told returns the changes that the steps tell without a remark: those that the outcome needs, and the repairs that ended those faults,
-// without which a node would seem to be down still. If an unnamed fault has taken it down again, then it is.
+// without which a node would seem to be down still. If another fault has taken it down again, that is told too.
 func (q *inquiry) told() selection {
-	ended := q.found.faults
-	for i := range q.run.Changes {
-		for later := i + 1; later < len(q.run.Changes); later++ {
-			if !q.found.faults.has(later) && q.run.Renews(later, i) && q.run.Lasts(later, q.until) {
-				ended = ended.without(i)
+	told := q.found.faults
+	for _, i := range q.found.faults.indexes() {
+		for _, later := range q.all.faults.indexes() {
+			if later > i && q.original.Verdict() == engine.Degraded && q.run.Renews(later, i) && q.run.Lasts(later, q.until) {
+				told = told.with(later)
 			}
 		}
 	}
-	return q.found.faults.and(q.found.repairs).and(q.repairsOf(ended).but(q.remarked()))
+	return told.and(q.found.repairs).and(q.repairsOf(q.found.faults).but(q.remarked()))
 }
 
-// repairsOf returns the repairs that end one of some faults.
-func (q *inquiry) repairsOf(ended selection) (repairs selection) {
-	for i := range q.run.Changes {
-		if slices.ContainsFunc(q.run.Changes[i].Ends, ended.has) {
-			repairs = repairs.with(i)
-		}
-	}
-	return repairs
+// repairsOf returns the repairs that end one of some faults for good. One that heals only a part of a partition is left out.
+func (q *inquiry) repairsOf(ended selection) selection {
+	return selectWhere(len(q.run.Changes), func(i int) bool {
+		c := &q.run.Changes[i]
+		return slices.ContainsFunc(c.Ends, func(fault int) bool { return ended.has(fault) && !q.run.Lasts(fault, c.At) })
+	})
 }
 
 // remarked returns the reader's last repairs if an outcome that is not good would be the same without them.
@@ -112,7 +110,7 @@ func (q *inquiry) remarked() selection {
 func (t *Teller) remarks(q *inquiry) []Step {
 	all := q.all.faults
 	for _, i := range all.indexes() {
-		if c := &q.run.Changes[i]; c.Command != nil || c.At == 0 && !q.run.Lasts(i, 0) { // a reader expects no harm from these
+		if c := &q.run.Changes[i]; !slices.ContainsFunc(c.Lines, isUntriggered) || c.At == 0 && !q.run.Lasts(i, 0) { // a reader expects no harm from these
 			all = all.without(i)
 		}
 	}

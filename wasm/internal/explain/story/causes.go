@@ -11,6 +11,9 @@ type causes struct {
 	faults, repairs selection
 	unnoticed       bool // without any fault, the clients get the same responses at the same times
 
+	// These describe the search: the verdict is good, and every rerun has other faults than these too.
+	recovery, hasOthers bool
+
 	counterOf map[int]string // for a fault that only a counter needs, that counter's name
 
 	latest   selection // the repairs with which the run's changes end, if they end with any
@@ -30,9 +33,8 @@ func selections(run *faults.Run) (all causes) {
 }
 
 // findCauses returns the changes among all that an outcome needs. rerun plays the run with only some of them. If it has no result yet,
-// then neither has findCauses, which asks the same questions again on its next call. If every rerun has other faults
-// too, the same label without any of these doesn't show that they are needless.
-func findCauses(all causes, hasOthers bool, rerun func(selection) (likeness, bool)) (found causes, done bool) {
+// then neither has findCauses, which asks the same questions again on its next call.
+func findCauses(all causes, rerun func(selection) (likeness, bool)) (found causes, done bool) {
 	done = true
 	compare := func(kept selection) (l likeness) {
 		if done {
@@ -40,7 +42,7 @@ func findCauses(all causes, hasOthers bool, rerun func(selection) (likeness, boo
 		}
 		return l
 	}
-	found.faults = neededFaults(all, hasOthers, func(faults selection) likeness { return compare(faults.and(all.repairs)) })
+	found.faults = neededFaults(all, func(faults selection) likeness { return compare(faults.and(all.repairs)) })
 	if found.faults == none {
 		found.unnoticed = compare(all.repairs).unnoticed
 		return found, done
@@ -67,14 +69,14 @@ func findCauses(all causes, hasOthers bool, rerun func(selection) (likeness, boo
 
 // neededFaults drops faults for as long as the others still tell the run's story. Where either of two would do, it keeps
 // the one that the engine's exact words and times depend on more, or else the earlier one. compare plays some faults with all repairs.
-func neededFaults(all causes, hasOthers bool, compare func(faults selection) likeness) selection {
-	var order []int   // in which to drop them
-	decisive := false // without one of the faults, the whole run has another label
+func neededFaults(all causes, compare func(faults selection) likeness) selection {
+	var order []int    // in which to drop them
+	var decisive []int // without one of these, the whole run has another label
 	without := map[int]likeness{}
 	for _, i := range slices.Backward(all.faults.indexes()) {
 		without[i] = compare(all.faults.without(i))
 		if !without[i].same {
-			decisive = true
+			decisive = append(decisive, i)
 			continue
 		}
 		if without[i].missing[i] != 0 { // the story needs it, even if a run with still fewer faults happens to be alike
@@ -94,7 +96,7 @@ func neededFaults(all causes, hasOthers bool, compare func(faults selection) lik
 		}
 		return l.same && lost == 0
 	}
-	if !decisive && !hasOthers && compare(none).same {
+	if decisive == nil && !all.hasOthers && compare(none).same { // the others may give the same label to another episode
 		return none
 	}
 	needed := all.faults
@@ -105,6 +107,12 @@ func neededFaults(all causes, hasOthers bool, compare func(faults selection) lik
 				needed = needed.without(i)
 				dropped = true
 			}
+		}
+	}
+	// A fault may change a recovery's label only by changing what a needless one does. Then the others tell the whole story without it.
+	for _, i := range decisive {
+		if rest := needed.without(i); all.recovery && needed != all.faults && rest != none && compare(rest).tellsAll() {
+			needed = rest
 		}
 	}
 	return needed

@@ -42,7 +42,7 @@ func (q *inquiry) search(limit int) (found causes, done bool) {
 		if !done {
 			return causes{}, false
 		}
-		if !l.same || l.lacksStep() {
+		if !l.tellsAll() {
 			if found, done = q.searchBeside(background, limit); !done || found.faults != none {
 				return found, done
 			}
@@ -52,8 +52,9 @@ func (q *inquiry) search(limit int) (found causes, done bool) {
 }
 
 func (q *inquiry) searchBeside(background selection, limit int) (found causes, done bool) {
-	suspects := causes{faults: q.all.faults.but(background), repairs: q.all.repairs.but(background), latest: q.all.latest.but(background)}
-	return findCauses(suspects, background != none, func(kept selection) (likeness, bool) {
+	suspects := causes{faults: q.all.faults.but(background), repairs: q.all.repairs.but(background), latest: q.all.latest.but(background),
+		recovery: q.original.Verdict() == engine.Good, hasOthers: background != none}
+	return findCauses(suspects, func(kept selection) (likeness, bool) {
 		return q.rerun(trial{kept.and(background), background}, limit)
 	})
 }

@@ -41,14 +41,14 @@ type likeness struct {
 	steps     int           // how many of its steps, at the same times
 }
 
-// lacksStep reports whether the rerun lacks more than a counter's value.
-func (l likeness) lacksStep() bool {
+// tellsAll reports whether the rerun has the run's label, and lacks no part of its story but a counter's value.
+func (l likeness) tellsAll() bool {
 	for _, missing := range l.missing { // order: any will do
 		if missing&^countersPart != 0 {
-			return true
+			return false
 		}
 	}
-	return false
+	return l.same
 }
 
 func (l likeness) closerThan(other likeness) bool {
@@ -228,7 +228,11 @@ func (r retelling) onlyRewords(fault int) bool {
 
 // sameNodes reports whether the two titles name the same nodes.
 func (r retelling) sameNodes() bool {
-	return slices.Equal(nodesIn(r.own.Title), nodesIn(r.rerun.Title))
+	isOther := func(name string) bool { // such as a transaction
+		id, _ := engine.ParseID(name)
+		return !slices.Contains(r.own.IDs, id)
+	}
+	return slices.Equal(slices.DeleteFunc(nodesIn(r.own.Title), isOther), slices.DeleteFunc(nodesIn(r.rerun.Title), isOther))
 }
 
 // tellsOfVictim reports whether the title or a step names a node that a fault hit.
