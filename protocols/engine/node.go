@@ -70,6 +70,9 @@ type (
 	// Control marks an operator's command whose response only confirms that it arrived, such as one that starts an election or injects
 	// a fault. Goals about operations, such as acknowledged, count it only if their op= names it.
 	Control interface{ Controls() }
+	// Waiter marks a command that can stay open for long in a healthy cluster, such as one that waits for a lock. An end card doesn't
+	// count that as an outage.
+	Waiter interface{ Waits() }
 	// Subjecter says what a message is about, as an order by its number: "o1". Where one step sends messages for several
 	// operations, only that tells for which each is (package tracing).
 	Subjecter interface{ Subject() string }

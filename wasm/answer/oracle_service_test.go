@@ -31,6 +31,7 @@ type service struct {
 
 	slowest   engine.Time // of its successes in the whole run
 	restarted bool
+	queues    bool // at the card, it waits for something that another client may hold
 }
 
 type requests struct{ sent, acked int }
@@ -96,6 +97,9 @@ func (s *service) add(op sim.Op, restart, end, settle engine.Time) {
 	case op.CallAt <= end+2*settle:
 		s.all.add(op.Succeeded())
 		s.waits = max(s.waits, end-op.CallAt)
+		if _, waits := op.In.(engine.Waiter); waits && op.CallAt < end {
+			s.queues = true
+		}
 		answered := !op.Open() && op.ReturnAt <= end+settle*3/2
 		if op.CallAt <= end+settle && (answered || op.CallAt >= end) {
 			s.soon.add(answered && op.Succeeded())
@@ -143,6 +147,7 @@ func (o *oracle) neglectAgainst(r *replayed, kept moveSet) (n neglect) {
 		switch {
 		case usual == nil || usual.all.acked == 0 && usual.slowest == 0:
 		case id == anyServer && usual.all.sent > 0 && usual.all.acked == 0: // as with a shutdown of a server that is down already
+		case c.queues && got.servesAnother(id): // the lock has changed hands
 		case c.all.sent == 0 && usual.all.acked > 1 && c.restarted:
 			n.silent = append(n.silent, id)
 		case !got.crashes && c.all.sent > 0 && 4*c.all.acked < max(1, min(usual.all.acked, 4*c.all.sent)) && (id != anyServer || c.all.acked == 0):
@@ -156,6 +161,16 @@ func (o *oracle) neglectAgainst(r *replayed, kept moveSet) (n neglect) {
 		}
 	}
 	return n
+}
+
+// servesAnother reports whether some other client gets most of its requests acknowledged.
+func (f *future) servesAnother(client engine.NodeID) bool {
+	for id, c := range f.clients {
+		if id != client && id != anyServer && !c.queues && 2*c.all.acked > c.all.sent {
+			return true
+		}
+	}
+	return false
 }
 
 func (r requests) worseThan(usual requests) bool {

@@ -109,7 +109,7 @@ func healthyPhase(w *sim.World, s *engine.Snapshot) (h baseline) {
 
 // mayWait reports whether an operation can stay open in a healthy cluster.
 func (h *baseline) mayWait(op *sim.Op) bool {
-	_, waits := op.In.(interface{ Waits() })
+	_, waits := op.In.(engine.Waiter)
 	return waits || slices.Contains(h.waiting, engine.KindOf(op.In))
 }
 
