@@ -146,3 +146,16 @@ func TestKillAfterDecidingClaimsNoDecisionThatWasNotMade(t *testing.T) {
 		t.Errorf("want a crash without a decision, got\n%s", card)
 	}
 }
+
+func TestAFaultAtTheStartNamesTheFirstChapter(t *testing.T) {
+	for line, want := range map[string]string{"crash n2": "n2 crashes", "command n2 propose value=bar": "Healthy cluster"} {
+		p := open(t, all.Protocol("paxos"), "")
+		if !p.act(0, line) {
+			t.Fatalf("%s is refused", line)
+		}
+		p.story()
+		if got := ask[struct{ Chapters []struct{ Title string } }](p, "story 1 sandbox events=20000").Chapters[0].Title; got != want {
+			t.Errorf("after %s, the first chapter is %q", line, got)
+		}
+	}
+}

@@ -45,7 +45,7 @@ func (t *Teller) withCauses(o *Outcome) []Step {
 		return slices.ContainsFunc(steps, func(s Step) bool { return tells(s, c) })
 	})
 	asides, untold := t.asides(q, untold)
-	return inOrder(slices.Concat(t.stepsOf(untold), asides, remarks, steps))
+	return inOrder(slices.Concat(t.stepsOf(untold, steps), asides, remarks, steps))
 }
 
 // asides returns a step for each of some changes that only a counter needs, and the other changes.
@@ -117,7 +117,7 @@ func (t *Teller) remarks(q *inquiry) []Step {
 	switch {
 	case all != none && q.found.faults == none:
 		last := none.with(all.last())
-		return append([]Step{t.stepOf(q.changes(last), needless(all != last, q.found.unnoticed))}, t.stepsOf(q.changes(q.repairsOf(last)))...)
+		return append([]Step{t.stepOf(q.changes(last), needless(all != last, q.found.unnoticed))}, t.stepsOf(q.changes(q.repairsOf(last)), nil)...)
 	case q.remarked() != none:
 		return []Step{t.stepOf(q.changes(q.remarked()), ", but that does not change the verdict")}
 	}
@@ -137,11 +137,15 @@ func needless(earlier, unnoticed bool) string {
 	return ", but the verdict is the same without that"
 }
 
-// stepsOf returns a step for each moment of some changes.
-func (t *Teller) stepsOf(changes []*faults.Change) (steps []Step) {
+// stepsOf returns a step for each moment of some changes. Changes don't share one if another step comes between them.
+func (t *Teller) stepsOf(changes []*faults.Change, others []Step) (steps []Step) {
+	adjacent := func(a, b *faults.Change) bool {
+		between := func(s Step) bool { return s.At == a.At && t.eventOf(a) < s.Event && s.Event < t.eventOf(b) }
+		return a.At == b.At && a.Repair == b.Repair && !slices.ContainsFunc(others, between)
+	}
 	for len(changes) > 0 {
 		n := 1
-		for n < len(changes) && changes[n].At == changes[0].At && changes[n].Repair == changes[0].Repair {
+		for n < len(changes) && adjacent(changes[0], changes[n]) {
 			n++
 		}
 		steps, changes = append(steps, t.stepOf(changes[:n], "")), changes[n:]

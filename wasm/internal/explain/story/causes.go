@@ -14,6 +14,8 @@ type causes struct {
 	// These describe the search: the verdict is good, and every rerun has other faults than these too.
 	recovery, hasOthers bool
 
+	partial map[int][]int // for a repair, the faults that it ends only in part. Nothing else would make the steps tell it
+
 	counterOf map[int]string // for a fault that only a counter needs, that counter's name
 
 	latest   selection // the repairs with which the run's changes end, if they end with any
@@ -29,6 +31,10 @@ func selections(run *faults.Run) (all causes) {
 		c := &run.Changes[i]
 		return i > all.faults.last() && c.At == run.Changes[n-1].At && !c.HealsNothing()
 	})
+	all.partial = map[int][]int{}
+	for i, c := range run.Changes {
+		all.partial[i] = slices.DeleteFunc(slices.Clone(c.Ends), func(fault int) bool { return !run.Lasts(fault, c.At) })
+	}
 	return all
 }
 
@@ -56,8 +62,15 @@ func findCauses(all causes, rerun func(selection) (likeness, bool)) (found cause
 		}
 	}
 	found.repairs = all.repairs
+	isNeedless := func(repair int) bool {
+		l := compare(found.faults.and(found.repairs.without(repair)))
+		if l.same && !l.tellsAll() && slices.ContainsFunc(all.partial[repair], found.faults.has) {
+			return !compare(found.faults.and(found.repairs)).tellsAll()
+		}
+		return l.same
+	}
 	for _, i := range slices.Backward(all.repairs.indexes()) {
-		if i < found.faults.first() || compare(found.faults.and(found.repairs.without(i))).same {
+		if i < found.faults.first() || isNeedless(i) {
 			found.repairs = found.repairs.without(i)
 		}
 	}

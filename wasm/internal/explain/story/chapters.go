@@ -2,6 +2,7 @@ package story
 
 import (
 	"slices"
+	"strings"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/scenario"
@@ -74,7 +75,7 @@ func (t *Teller) candidates() (all []candidate) {
 		} else if c.rank == commandRank {
 			c.Icon = "command"
 		}
-		isAction := c.actions != nil && c.At > 0
+		isAction := c.actions != nil && (c.At > 0 || t.Sandbox && t.isOpeningFault(&c))
 		acted = acted || isAction
 		if c.Title != "" && !c.isSetup() && (c.At >= from || isAction) && (acted || c.rank >= commandRank) {
 			all = append(all, c)
@@ -116,6 +117,11 @@ func (t *Teller) responses(from engine.Time) (all []candidate) {
 		}
 	}
 	return all
+}
+
+// isOpeningFault reports whether a candidate at time 0 is a reader's fault, and not of a kind that the sandbox starts with.
+func (t *Teller) isOpeningFault(c *candidate) bool {
+	return c.Title != "" && !c.minor && !strings.Contains(sandbox.Of(t.head.Protocol()).Scenario, "\n"+c.Icon+" ")
 }
 
 // isSetup reports whether a candidate's actions only prepare the run.

@@ -1,6 +1,8 @@
 package story
 
 import (
+	"slices"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/sim"
 )
@@ -30,7 +32,11 @@ func episodeBegin(f *Findings) engine.Time {
 func (q *inquiry) background() selection {
 	before := q.begin - q.jitter // a timeout can expire after the fault that started it has ended
 	over := selectWhere(len(q.run.Changes), func(i int) bool { return q.all.faults.has(i) && q.run.Over(i, before) })
-	return over.and(selectWhere(len(q.run.Changes), func(i int) bool { return q.all.repairs.has(i) && q.run.Changes[i].At < before }))
+	suspects := q.all.faults.but(over)
+	return over.and(selectWhere(len(q.run.Changes), func(i int) bool {
+		c := &q.run.Changes[i]
+		return c.Repair && c.At < before && !slices.ContainsFunc(c.Ends, suspects.has)
+	}))
 }
 
 // search is findCauses among the changes of the episode. If the outcome needs none of those, its cause is older, and any change can be
@@ -53,7 +59,7 @@ func (q *inquiry) search(limit int) (found causes, done bool) {
 
 func (q *inquiry) searchBeside(background selection, limit int) (found causes, done bool) {
 	suspects := causes{faults: q.all.faults.but(background), repairs: q.all.repairs.but(background), latest: q.all.latest.but(background),
-		recovery: q.original.Verdict() == engine.Good, hasOthers: background != none}
+		partial: q.all.partial, recovery: q.original.Verdict() == engine.Good, hasOthers: background != none}
 	return findCauses(suspects, func(kept selection) (likeness, bool) {
 		return q.rerun(trial{kept.and(background), background}, limit)
 	})

@@ -202,7 +202,7 @@ func tallyIn(title string) (count, total int) {
 func (r retelling) changesTally() bool {
 	own, total := tallyIn(r.own.Title)
 	theirs, theirTotal := tallyIn(r.rerun.Title)
-	return total == theirTotal && total <= len(r.own.Members) && !nearly(own, theirs)
+	return total == theirTotal && total <= len(r.own.IDs) && !nearly(own, theirs)
 }
 
 // countsFrom reports whether the title gives the time from a fault to a step, and the rerun's title does not have that duration.
