@@ -23,6 +23,8 @@ func (p Protocol) Answer(a *engine.Answer) {
 	r.tellNamesakesApart()
 	if r.focus != nil {
 		r.conclude(a)
+	} else if n1 := bank.CoordinatorID(); r.lastFault(n1).Happened() && (!r.isUp(n1) || r.coordinator.Paused) {
+		r.explainNeverBegun(a)
 	}
 	r.count(a)
 }

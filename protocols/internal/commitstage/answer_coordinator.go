@@ -19,9 +19,7 @@ func (r *run) explainWithoutCoordinator(a *engine.Answer) {
 		r.explainTermination(a, decided, unaided(decided), gone)
 		return
 	}
-	label, state := r.coordinatorState()
-	a.Conclude(engine.Degraded, label, "No new transaction can commit % the coordinator %", either(r.coordinator.ID == 0, "now that", "while"), state).
-		Citing(r.claimApart(r.needed()...)...)
+	r.concludeWithoutCoordinator(a)
 	// The coordinator has not run since the last action on it, if it does not run now.
 	last, stop, decided := r.written(t).Last(settles), r.Past.Actions().Last(at(n1)), r.decided(t)
 	inDoubt := slices.ContainsFunc(r.participants, func(id engine.NodeID) bool { return r.runs(id) && len(r.keeper(id).Doubts) > 0 })
@@ -42,10 +40,17 @@ func (r *run) explainWithoutCoordinator(a *engine.Answer) {
 	r.becauseIrreplaceable(a)
 }
 
+// explainNeverBegun is for a coordinator that stopped before the first transaction.
+func (r *run) explainNeverBegun(a *engine.Answer) {
+	r.concludeWithoutCoordinator(a)
+	a.Explain("No transaction has begun, so no participant is in doubt.")
+	a.BecauseOf(r.lastFault(bank.CoordinatorID()))
+	r.becauseIrreplaceable(a)
+}
+
 func (r *run) becauseIrreplaceable(a *engine.Answer) {
 	n1 := bank.CoordinatorID()
-	_, state := r.coordinatorState()
-	a.Because(r.Past.Present(), engine.At(n1), "% %, and no other node can take its place", n1, state).Citing(r.claimApart(r.needed()...)...)
+	a.Because(r.Past.Present(), engine.At(n1), "% is unavailable, and no other node can take its place", n1).Citing(r.claimApart(r.needed()...)...)
 }
 
 // releasedUnaided returns the participants whose doubt about a transaction has ended since a moment, without a word from the coordinator.
@@ -58,12 +63,14 @@ func (r *run) releasedUnaided(t *tx, since engine.Moment) []engine.NodeID {
 	})
 }
 
-// coordinatorState says why no participant can exchange messages with the coordinator.
-func (r *run) coordinatorState() (label, state string) {
+// concludeWithoutCoordinator says why no participant can exchange messages with the coordinator.
+func (r *run) concludeWithoutCoordinator(a *engine.Answer) {
+	label, state := "Coordinator cut off", "is cut off"
 	if n1 := bank.CoordinatorID(); !r.runs(n1) {
-		return either(!r.isUp(n1), "Coordinator down", "Coordinator paused"), r.condition(n1)
+		label, state = either(!r.isUp(n1), "Coordinator down", "Coordinator paused"), r.condition(n1)
 	}
-	return "Coordinator cut off", "is cut off"
+	a.Conclude(engine.Degraded, label, "No new transaction can commit % the coordinator %", either(r.coordinator.ID == 0, "now that", "while"), state).
+		Citing(r.claimApart(r.needed()...)...)
 }
 
 // lastWord returns the coordinator's last step whose message a participant has handled. It has only an Event.
@@ -112,8 +119,7 @@ func (r *run) explainTermination(a *engine.Answer, t *tx, step, gone engine.Mome
 	}
 	if r.isNeeded(gone) {
 		a.Verdict, a.Label = engine.Degraded, either(how.N == guessed, a.Label, "No coordinator")
-		_, state := r.coordinatorState()
-		a.Explain("New transfers still need %, which %.", n1, state).Citing(r.claimApart(r.needed()...)...)
+		a.Explain("New transfers still need %.", n1)
 	}
 	r.becauseVoted(a, t, r.votersBefore(t, step))
 	if r.protocol == ThreePhase && !r.written(t).First(wrote(bank.Committing, n1)).Happened() {

@@ -106,7 +106,7 @@ func (r *run) explainLostDisk(a *engine.Answer, wiped []engine.NodeID, drift int
 		r.becauseVoted(a, t, []engine.NodeID{id})
 	}
 	a.Because(r.Past.Present(), engine.At(id), "% %", id,
-		either(r.node(id) == nil, "has no accounts left", "has started over from its initial balances"))
+		either(r.node(id) == nil, "has no accounts left", "is running again, but without what it had stored"))
 }
 
 // explainLostDecision is for a transaction whose commit only the coordinator knew of, and has forgotten.

@@ -204,10 +204,7 @@ func (r *run) explainAbsence(a *engine.Answer, absent []engine.NodeID) {
 		if missed == nil || r.newest(func(o *tx) bool { return o.begun.Event > t.begun.Event && o.begun.Event < first.begun.Event }) == nil {
 			a.Because(r.doubtBegan(id, t), r.atLog(id, t), "% logs a prepared record for % and votes yes", id, t.name)
 		}
-		if outcome := r.outcome(t); outcome != "" {
-			a.Explain("% %, but % keeps its locks until it is back and learns that.", t.name, outcome, id).
-				Citing(append(r.claimUnaware(t, id), r.claimOutcome(t))...)
-		}
+		a.Explain("% keeps its locks for % until it is back and learns the outcome.", id, t.name).Citing(r.claimUnaware(t, id)...)
 	}
 	if missed != nil {
 		r.becauseBegun(a, missed)

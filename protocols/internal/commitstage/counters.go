@@ -109,7 +109,7 @@ func (r *run) countMoney(a *engine.Answer) {
 		c.Noting("with the added accounts")
 	case r.hidden() > 0:
 		c.Noting("with % in other accounts", r.amount(r.hidden()))
-	default:
+	case len(a.Lost) == 0: // lost transfers may cancel out
 		c.Noting("unchanged")
 	}
 }

@@ -13,6 +13,10 @@ func (r *run) lastAction(verb string, id engine.NodeID) engine.Moment {
 	return r.Past.Actions().Last(func(m engine.Moment) bool { return m.Name == verb && m.Node == id })
 }
 
+func (r *run) lastFault(id engine.NodeID) engine.Moment {
+	return r.Past.Actions().Last(func(m engine.Moment) bool { return m.Node == id && engine.IsFault(m) })
+}
+
 func restarts(id engine.NodeID) func(engine.Moment) bool {
 	return func(m engine.Moment) bool { return m.Name == "restart" && m.Node == id }
 }
@@ -114,7 +118,7 @@ func (r *run) becauseBegun(a *engine.Answer, t *tx) {
 // becauseLast adds the latest that the absence of a node has left to tell: a request without a response, or else the action that stopped
 // the node, or else how far the last transaction came.
 func (r *run) becauseLast(a *engine.Answer, absent engine.NodeID) {
-	t, stop := &r.txs[len(r.txs)-1], r.Past.Actions().Last(func(m engine.Moment) bool { return m.Node == absent && engine.IsFault(m) })
+	t, stop := &r.txs[len(r.txs)-1], r.lastFault(absent)
 	switch c, end := r.starved(), r.endOf(t); {
 	case c != nil:
 		a.Because(c.sends[0], "", "% sends a request, and gets no response", c.Client).Citing(r.claimStarved(c)...)
@@ -213,7 +217,8 @@ func (r *run) becauseAborted(a *engine.Answer, t *tx) {
 
 func (r *run) becauseReleased(a *engine.Answer, t *tx) {
 	if m := r.written(t).Last(settles); r.has(m.Node, t, bank.Preparing) && len(r.doubters(t)) == 0 {
-		a.Because(m, r.atLog(m.Node, t), "% is the last participant to % %, and releases its locks", m.Node, verb(m), t.name).Citing(claimStep(t, m))
+		does := either(len(r.settlers(t)) == len(t.participants()), "is the last participant to "+verb(m), verb(m)+"s")
+		a.Because(m, r.atLog(m.Node, t), "% % %, and releases its locks", m.Node, does, t.name).Citing(claimStep(t, m))
 	}
 }
 

@@ -258,6 +258,8 @@ func (s *situation) explainBlocked() {
 		s.Explain("% is in %'s log, but not in the leader's. It stays there until a new entry overwrites it.", text, own.ID)
 	case !s.reaches(op):
 		s.Explain("Its request needs the leader, so % is not served.", op.Client)
+	default:
+		s.Explain("A leader is not enough: the request and its response must also get through.")
 	}
 	s.becauseWaiting()
 	s.becauseNow(engine.At(op.Client), "% is still waiting for a response to %", op.Client, text)

@@ -56,6 +56,9 @@ func (s *situation) explainDisruption() {
 		s.Conclude(engine.Good, "Disrupted", "%'s election cost % its leadership, although % %", f.rival.Node, old, old, although)
 	}
 	first := s.Past.Statuses().First(func(m engine.Moment) bool { return m.Node == f.rival.Node && m.N > f.old.N && raisesEpoch(m) })
+	// Its attempts may have begun before the old leader was elected.
+	calm := s.Past.Statuses().Before(first).Last(func(m engine.Moment) bool { return m.Node == first.Node && !isCandidacy(m) })
+	first = s.Past.Statuses().From(calm).First(func(m engine.Moment) bool { return m.Node == first.Node && raisesEpoch(m) })
 	if first.Event < f.rival.Event {
 		s.Because(first, "", "% starts an election, and repeated attempts raise its % to %", first.Node, s.Epoch, f.rival.N)
 	} else {
@@ -92,7 +95,7 @@ func (s *situation) becauseCampaigned() {
 		s.Because(m, "", "%'s campaign in % % deposed %, but did not win. Now % campaigns in % %", deposer.Node, s.Epoch, deposer.N,
 			f.old.Node, m.Node, s.Epoch, m.N)
 	case statuses.From(f.start).Before(m).First(func(o engine.Moment) bool { return raisesEpoch(o) && o.N < m.N }).Happened():
-		s.Because(m, "", "No candidate has won so far. Now % campaigns in % %", m.Node, s.Epoch, m.N)
+		s.Because(m, "", "No candidate has replaced % yet. Now % campaigns in % %", f.old.Node, m.Node, s.Epoch, m.N)
 	default:
 		s.Because(m, "", "% campaigns in % %", m.Node, s.Epoch, m.N)
 	}

@@ -215,6 +215,7 @@ func (t teller) explainTakeover() {
 	if id, claims := t.able(); id != 0 {
 		t.a.Explain("Paxos depends on no single proposer: % reaches a majority, and may start a higher ballot.", id).Citing(claims...)
 	} else {
+		t.a.Label = "No majority" // whatever took the majority away is a cause too
 		t.a.Explain("No server can take over until it reaches % acceptors.", t.majority()).Citing(claims...)
 	}
 }

@@ -193,7 +193,7 @@ func (r *report) explainCompletion(p *progress) {
 		a.Conclude(engine.Good, "Retried", "% failed, but a retry completed % with nothing to undo", who.service(), p.name()).Citing(completed, resent(retries))
 		a.Explain("Unlike a rejection, an error may be temporary. The order took %.", c.took())
 		errors := matching(r.memos, func(m engine.Moment) bool { return m.N == failed.N && m.Node == failed.Node && m.Text == memoFailed })
-		a.Because(failed, r.pin(p, who), "% has returned % for %, and changed nothing", who.service(), say.Count(len(errors), "error", "errors"), p.name())
+		a.Because(failed, r.pin(p, who), "% has run into % for %, and changed nothing", who.service(), say.Count(len(errors), "error", "errors"), p.name())
 	case r.wasDelayed(c):
 		a.Conclude(engine.Good, "Delayed", "% completed with nothing to undo, but took %", p.name(), c.took()).Citing(completed)
 		if wait, until := c.longestWait(); until.Node == p.Customer {

@@ -28,6 +28,9 @@ func (r *report) explainStall(p *progress) {
 		if len(attempts) > 1 && r.runs(attempts[0].Node) {
 			a.Explain("% has resent %, and never gives up on it.", stepOf(attempts[0].Node).title(), engine.KindOf(attempts[0].Value)).Citing(resent(attempts))
 		}
+		if a.Detail == "" {
+			a.Explain("A saga has no rollback: only a compensation can undo the charge.")
+		}
 	case awaited == Ordering && r.choreographed():
 		a.Conclude(engine.Degraded, "Unconfirmed", "The services finished % on their own, but it is not confirmed", p.name()).
 			Citing(r.unacknowledged(p.job.Op))
@@ -58,7 +61,7 @@ func (r *report) explainStall(p *progress) {
 	}
 	switch claim, silent := r.silence(attempts.First(nil), present); {
 	case o.service != 0:
-		a.Because(present, pin, "% is still open, because %", p.name(), o.clause).Citing(o.claims...)
+		a.Because(present, pin, "% is still open, and %", p.name(), o.clause).Citing(o.claims...)
 	case silent && !r.choreographed():
 		a.Because(present, pin, "% is still open: the Order service has no response to its % request", p.name(), engine.KindOf(attempts[0].Value)).Citing(claim)
 	default:
