@@ -64,7 +64,7 @@ func findCauses(all causes, rerun func(selection) (likeness, bool)) (found cause
 	found.repairs = all.repairs
 	isNeedless := func(repair int) bool {
 		l := compare(found.faults.and(found.repairs.without(repair)))
-		if l.same && !l.tellsAll() && slices.ContainsFunc(all.partial[repair], found.faults.has) {
+		if l.same && !l.tellsAll() && !all.latest.has(repair) && slices.ContainsFunc(all.partial[repair], found.faults.has) {
 			return !compare(found.faults.and(found.repairs)).tellsAll()
 		}
 		return l.same
