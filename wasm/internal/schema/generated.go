@@ -1032,7 +1032,9 @@ func (v *DesignBreak) Encode(w *Writer, key string) {
 	w.Open(key, '{')
 	w.String(`"box":`, v.Box)
 	w.String(`"title":`, v.Title)
-	w.Int(`"moments":`, int64(v.Moments))
+	if v.Moments != 0 {
+		w.Int(`"moments":`, int64(v.Moments))
+	}
 	w.Close('}')
 }
 

@@ -76,5 +76,5 @@ type DesignBreaks struct {
 type DesignBreak struct {
 	Box     string `json:"box"`
 	Title   string `json:"title"`
-	Moments int    `json:"moments"` // at how many it can be tried
+	Moments int    `json:"moments,omitempty"` // at how many it can be tried
 }

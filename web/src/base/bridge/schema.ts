@@ -749,7 +749,7 @@ export interface DesignBreak {
   box: string;
   title: string;
   /** at how many it can be tried */
-  moments: number;
+  moments?: number;
 }
 
 export interface DesignBreaks {

@@ -49,7 +49,7 @@ export async function sweep(design: string, known: readonly Break[] | undefined,
   const worker = pool.keep();
   signal.addEventListener("abort", () => worker.end());
   try {
-    let all: readonly Break[] = known ?? ((await worker.ask(`breaks\n${design}`)) as DesignBreaks).breaks.map((b) => ({ ...b, tries: 0 }));
+    let all: readonly Break[] = known ?? ((await worker.ask(`breaks\n${design}`)) as DesignBreaks).breaks.map((b) => ({ moments: 1, ...b, tries: 0 }));
     report(all);
     for (let fault; (fault = nextFault(all)); ) {
       const i = all.indexOf(fault), [outcome, texts] = await runOf(worker, design, fault, i);
