@@ -20,6 +20,9 @@ func TestTheCanvasTriesOtherFaultsByItself(t *testing.T) {
 	p.click(`document.querySelector('[data-key=reported] button')`)
 	p.until("the fault is shown", `lab.figure.player.session.opened.includes('partition db.')`)
 	p.must("the design is unchanged", designText+` === `+text(design))
+	p.must("the figures name their run", `document.querySelector('#design-verdict [data-key=scope]').textContent === 'Your own run, not the trial run'`)
+	p.click(faults + `.querySelector('[data-key=toggle]')`)
+	p.until("the watched row is marked", `[...`+faults+`.querySelectorAll('li[aria-current=true] div > b')].map(b => b.textContent).join() === 'db’s leader is cut off, then crashes'`)
 
 	p.run(`document.querySelector('[data-box=db]').focus()`)
 	p.press("\r")

@@ -57,21 +57,36 @@ func TestAFaultIsTriedAtLaterMomentsUntilItDoesHarm(t *testing.T) {
 	}
 }
 
+func TestTheHeadlineCountsOutagesAndSaysWhatWentUnchecked(t *testing.T) {
+	t.Parallel()
+	text, err := os.ReadFile("../../../protocols/compose/scenarios/read-replicas-fixed.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	// The design has no audit. It has no failover either, so only the leader's crash causes an outage.
+	const want = "No harm was found under 2 other faults, but 1 caused an outage. " +
+		"Harm could go unnoticed: no audit checks for lost or duplicated requests."
+	if _, after, _ := swept(t, string(text), "leader is cut off|cache restarts", 1); !strings.HasSuffix(after, want) {
+		t.Errorf("got %q, want it to end with %q", after, want)
+	}
+}
+
 func TestTheHeadlineRanksDesignsByWhatOtherFaultsDoToData(t *testing.T) {
 	t.Parallel()
 	const (
-		queued = "keys 20; add rabbitmq; connect api jobs send; add service; connect jobs worker consume; add transactions; connect worker db "
-		outage = "; incident crash api.1 10s 4s"
-		trying = ` Trying other faults…$`
-		twice  = `^failed \| If worker crashes after the commit call to db, 1 request takes effect twice\. Without that fault: `
+		queued  = "keys 20; add rabbitmq; connect api jobs send; add service; connect jobs worker consume; add transactions; connect worker db "
+		outage  = "; incident crash api.1 10s 4s"
+		trying  = ` Trying other faults…$`
+		noAudit = ` Harm could go unnoticed: no audit checks for lost or duplicated requests\.$`
+		twice   = `^failed \| If worker crashes after the commit call to db, 1 request takes effect twice\. Without that fault: `
 	)
 	for _, c := range []struct{ gestures, before, after string }{
 		{queued + "count", `^passed \| All 5 targets are met\.` + trying, twice + `All 5 targets are met\.$`},
-		{queued + "count-once", `^passed \| All 5 targets are met\.` + trying, `^passed \| All 5 targets are met\. \d+ other faults did no harm to data\.$`},
+		{queued + "count-once", `^passed \| All 5 targets are met\.` + trying, `^passed \| All 5 targets are met\. \d+ other faults did no harm to data, but \d+ caused an outage\.$`},
 		{queued + "count" + outage, `^warning \| .* failed for .*` + trying, twice + `.* failed for [^N]*$`},
 		{"keys 20; add transactions; connect api db write", `^failed \| .* not stored$`, `^failed \| \d+ of .* not stored$`},
 		{"keys 20; add replication; connect api db write", `\?` + trying, `^failed \| If db’s leader is cut off, then crashes, \d+ confirmed .* Without that fault: .*\?$`},
-		{"set api instances 2", trying, `could not be fully checked\.$`},
+		{"set api instances 2", trying, `No harm was found under \d+ other faults?\b.*` + noAudit},
 	} {
 		text := strings.ReplaceAll(built(t, "use", c.gestures), "every=exp(25ms)", "every=exp(200ms)")
 		before, after, _ := swept(t, text, "", 1)

@@ -48,7 +48,6 @@ export const Words = {
   deletedSeveral: (n: number): string => `Deleted ${n} items.`,
   disconnected: (from: string, to: string, also: readonly string[]): string => `Deleted the arrow from ${from} to ${to}.${also.length ? ` Also removed: ${also.join("; ")}.` : ""}`,
   undo: "Undo",
-  changedSince: "The design has changed since then. Use Undo in the top bar to go back step by step.",
 
   whichBox: "Which box goes in a region?",
   whereRuns: (box: string): string => `Where does ${box} run?`,

@@ -1,6 +1,6 @@
 // What the canvas says of the faults that it tries besides a design's own incidents.
 
-import { closed, many } from "./design-verdict";
+import { closed, many, unaudited } from "./design-verdict";
 
 export enum Words {
   trying = "Trying other faults…",
@@ -12,6 +12,17 @@ export enum Words {
   resume = "Continue",
   watch = "Watch this fault",
   without = "Without that fault",
+  notTrial = "Your own run, not the trial run",
+  watched = "Shown in the trial run",
+  noneFound = "No harm was found.",
+}
+
+/** Why a run may hide harm. */
+export enum Gaps {
+  noAudit = "no audit checks for lost or duplicated requests",
+  waiting = "requests were still waiting at the end",
+  unread = "the audit could not read some requests back",
+  unmeasured = "a result could not be measured",
 }
 
 /** A fault's title starts with a box's name, which keeps its case, or with an article. */
@@ -40,10 +51,12 @@ const continuing = (text: string): string => text.charAt(0).toLowerCase() + text
 /** The first sentence of a finding. */
 export const otherHarm = (finding: string): string => continuing(finding.replace(/\.( .*)?$/, ""));
 export const ownRun = (headline: string): string => `${Words.without}: ${closed(headline.replace(/\.$/, ""))}`;
-export const harmless = (all: number): string => `${many(all, "other fault")} did no harm to data.`;
-export const nothingElse = (all: number): string => `${many(all, "other fault")} did no other harm to data.`;
-export const unaudited = (n: number, all: number): string => (
-  n === all ? `${many(all, "other fault")} could not be fully checked.` : `No harm was found under ${all} other faults; ${n} could not be fully checked.`
+export const harmless = (all: number, other: boolean): string => `${many(all, "other fault")} did no ${other ? "other " : ""}harm to data`;
+export const noneFound = (all: number, other: boolean): string => `No ${other ? "other " : ""}harm was found under ${many(all, "other fault")}`;
+export const withOutages = (lead: string, outages: number): string => (outages ? `${lead}, but ${outages} caused an outage.` : `${lead}.`);
+export const unnoticed = (n: number, all: number, gaps: readonly string[]): string => (
+  `Harm could go unnoticed${n < all ? ` under ${n} of them` : ""}: ${gaps.join("; ")}.`
 );
+export const skipped = (routes: readonly string[]): string => unaudited(routes).join("");
 export const tried = (done: number, all: number): string => `${done} of ${all} tried`;
 export const triedAgain = (done: number, all: number, round: number): string => `round ${round}: ${done} of ${all}`;

@@ -181,7 +181,7 @@ export const sendRecording = (message: Put): string => `${message} Share the fil
 export const sendAsFile = (message: Put): string => `${message} Share the scenario as a file instead.`;
 export const theme = (theme: Put): string => `Theme: ${theme}`;
 export const nodes = (n: number): string => plural(n, "1 node", `${n} nodes`);
-export const started = (n: number): string => `${plural(n, "1 node has", `${n} nodes have`)} started. Press Play, or Step for one event at a time.`;
+export const started = (n: number): string => `${plural(n, "1 node has", `${n} nodes have`)} started. Press Play.`;
 export const seed = (seed: Put): string => `seed ${seed}`;
 export const eventOf = (k: Put, count: Put): string => `event ${k} of ${count}`;
 export const trace = (hash: Put): string => `trace ${hash}`;

@@ -29,7 +29,7 @@ export interface Analysis {
   /** Whether the verdict is being computed. The other signals keep the previous run's values meanwhile, except for blame and pins. */
   readonly running: ReadonlySignal<boolean>;
   /** The verdict in one line, for a phone. */
-  readonly headline: ReadonlySignal<{ readonly text: string; readonly tone: Tone }>;
+  readonly headline: ReadonlySignal<{ readonly text: string; readonly tone: Tone; readonly isAboutOwnRun?: boolean }>;
   readonly chart: ReadonlySignal<Chart | undefined>;
   /** What went wrong in a box, by its name: "30 lost here". */
   readonly blame: ReadonlySignal<ReadonlyMap<string, string>>;

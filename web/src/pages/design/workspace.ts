@@ -25,5 +25,13 @@ export interface Workspace {
   /** Applies gestures as one change. Returns the name of what they added, or "". If one is refused, it shows why and returns undefined. */
   edit(...gestures: string[]): Promise<string | undefined>;
   /** Shows a short message over the diagram, and announces it. */
-  notify(text: string, action?: { readonly label: string; go(): void }): void;
+  notify(text: string, action?: MessageAction): void;
+}
+
+/** The button of a message. */
+export interface MessageAction {
+  readonly label: string;
+  go(): void;
+  /** The message disappears once this is true. It may read signals. */
+  expired?(): boolean;
 }

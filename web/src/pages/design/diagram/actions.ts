@@ -6,6 +6,7 @@ import { h } from "../../../base/dom/dom";
 import { Words } from "../../../base/words/design-diagram";
 import { patchOnChange } from "../dom";
 import { addIncident, victimOf } from "../faults";
+import { undoAction } from "../undo-action";
 import { offersBetween, type Connector } from "./connect";
 import { clamp, type Rect } from "./geometry";
 import { roleIcon } from "./icons";
@@ -55,9 +56,8 @@ export class Actions {
     if (!gestures.length) return chosen.length ? workspace.notify(Words.mustStay) : undefined;
     if ((await workspace.edit(...gestures)) === undefined) return;
     scene.select(undefined);
-    const text = workspace.design.text.peek(), undo = (): void => (workspace.design.text.peek() === text ? void workspace.design.undo() : workspace.notify(Words.changedSince));
     const said = arrow ? Words.disconnected(arrow.from, arrow.to, arrow.also) : gestures.length > 1 ? Words.deletedSeveral(gestures.length) : Words.deleted(subject);
-    workspace.notify(said, { label: Words.undo, go: undo });
+    workspace.notify(said, undoAction(workspace.design, Words.undo));
   }
 
   #subject(): string {

@@ -4,6 +4,7 @@
 import { effect, signal } from "@preact/signals-core";
 import { setAttr, setText } from "../../../base/dom/dom";
 import { Words } from "../../../base/words/design-page";
+import { Words as VerdictWords } from "../../../base/words/design-verdict";
 import type { Diagram } from "../diagram/diagram";
 import { part } from "../dom";
 import type { Workspace } from "../workspace";
@@ -14,7 +15,7 @@ export class Sheets {
   readonly open = signal<Sheet>("");
   readonly grade = signal<"passed" | "failed" | undefined>(undefined);
 
-  constructor({ analysis, selection, narrow, graded }: Workspace, diagram: Diagram) {
+  constructor({ analysis, playback, selection, narrow, graded }: Workspace, diagram: Diagram) {
     const buttons = new Map<Sheet, HTMLElement>([["palette", part("adding")], ["results", part("headline")], ["settings", part("settings")]]);
     if (graded) this.open.value = "results";
     for (const [sheet, button] of buttons) button.addEventListener("click", () => this.#toggle(sheet));
@@ -37,7 +38,8 @@ export class Sheets {
     effect(() => {
       const grade = this.grade.value, { text, tone } = graded ? { text: Words[grade ?? "brief"], tone: grade ?? "" } : analysis.headline.value;
       const label = part("headline").querySelector("span");
-      if (label) setText(label, text || Words.results);
+      const needsPrefix = !graded && analysis.headline.value.isAboutOwnRun && playback.previewed.value !== undefined;
+      if (label) setText(label, (needsPrefix ? VerdictWords.ownRun : "") + (text || Words.results));
       part("headline").dataset["tone"] = tone;
     });
   }

@@ -1,5 +1,6 @@
 // Shows one short message at a time over the diagram.
 
+import { effect } from "@preact/signals-core";
 import { fill, h } from "../../../base/dom/dom";
 import { Words } from "../../../base/words/design-page";
 import { roleIcon } from "../diagram/icons";
@@ -9,6 +10,7 @@ import type { Workspace } from "../workspace";
 const shownMs = 8000;
 
 let timer: ReturnType<typeof setTimeout> | undefined;
+let stopWatching: (() => void) | undefined;
 
 export const notify: Workspace["notify"] = (text, action) => {
   const root = part("toast"), hide = (): void => fill(root);
@@ -20,6 +22,10 @@ export const notify: Workspace["notify"] = (text, action) => {
     action && h("button", { type: "button", class: "ql-b", click: () => (hide(), action.go()) }, action.label),
     h("button", { type: "button", class: "ql-b quiet", "aria-label": Words.dismiss, click: hide }, roleIcon("cross"))));
   hideLater();
+  stopWatching?.();
+  stopWatching = effect(() => {
+    if (action?.expired?.()) hide();
+  });
 };
 
 /** Makes a sentence of the engine's message. If it starts with the name of a box or a setting, that keeps its case. */

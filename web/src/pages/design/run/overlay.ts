@@ -2,6 +2,7 @@
 
 import { fill, h, setText } from "../../../base/dom/dom";
 import type { QuorumLab } from "../../../assembly/element/quorum-lab";
+import type { Line, RunModel } from "../../../model/engine/run";
 import { prose, sentence } from "../../../model/engine/sentences";
 import type { Figure } from "../../../figure/figure";
 import type { View } from "../../../model/view/view";
@@ -11,6 +12,14 @@ import { part } from "../dom";
 
 /** During playback, a sentence stays at least this long, in real ms. */
 const readingMs = 900;
+
+/** The line to narrate. A heal yields to an action at the same instant, such as a crash, since alone it would suggest that all is well. */
+function latestLine(run: RunModel, k: number): Line | undefined {
+  const lines = run.lines(k, 8), last = lines.at(-1);
+  const isHeal = (event: number): boolean => run.event(event)?.k === "action" && run.event(event)?.x === "heal";
+  if (!last || !isHeal(last.event)) return last;
+  return lines.findLast(({ t, event }) => t === last.t && run.event(event)?.k === "action" && !isHeal(event)) ?? last;
+}
 
 export class Overlay {
   readonly #narration = h("p", { id: "design-narration" });
@@ -54,7 +63,7 @@ export class Overlay {
   }
 
   narrate({ run, k, nodes, playing, session }: View): void {
-    const line = run.lines(k, 8).at(-1), event = line && run.event(line.event), key = `${session.id} ${line?.event}`, now = performance.now();
+    const line = latestLine(run, k), event = line && run.event(line.event), key = `${session.id} ${line?.event}`, now = performance.now();
     if (key === this.#narrated || (playing && now < this.#narratedAt + readingMs)) return;
     [this.#narrated, this.#narratedAt] = [key, now];
     if (line && event) fill(this.#narration, h("time", {}, Say.seconds(line.t)), h("span", {}, prose(sentence(event, run, false).replaceAll("`", ""), nodes)));

@@ -3,14 +3,14 @@
 import type { DesignVerdict } from "../../../base/bridge/schema";
 import { batch, computed, effect, signal, type ReadonlySignal } from "@preact/signals-core";
 import { h } from "../../../base/dom/dom";
-import { tried, triedAgain, Words as SweepWords } from "../../../base/words/design-sweep";
+import { tried, triedAgain, unnoticed, Words as SweepWords } from "../../../base/words/design-sweep";
 import * as Say from "../../../base/words/design-verdict";
 import { Words } from "../../../base/words/design-verdict";
 import type { Design } from "../design";
 import { button, type Content } from "../dom";
 import { breakageOf } from "./finding";
 import { headlineOf, type Headline } from "./headline";
-import { isSettled, needsSweep, nextFault, reportedFault, withSweep, type Sweep } from "./sweep";
+import { caveatOf, isSettled, needsSweep, nextFault, reportedFault, withSweep, type Outcome, type Sweep } from "./sweep";
 import { brokenText, sweep, type Break } from "./sweep-runs";
 import { link, sentence } from "./text";
 
@@ -19,12 +19,20 @@ const restMs = 1000;
 
 const marks = { met: "✓", missed: "✕", noted: "!", unmeasured: "–", pending: "·" };
 
-function item({ box, title, outcome, texts }: Break, i: number): HTMLElement {
+/** A fault's result. A gap that all faults share is named above the list instead. */
+function resultOf({ finding, gap }: Outcome, rows: readonly Break[]): string {
+  if (!gap) return finding.text;
+  const text = finding.text.replace(Words.noHarm, SweepWords.noneFound);
+  return rows.every((b) => !b.outcome || b.outcome.gap === gap) ? text : `${sentence(text)} ${unnoticed(1, 1, [gap])}`;
+}
+
+function item({ box, title, outcome, texts }: Break, i: number, rows: readonly Break[], watched: boolean): HTMLElement {
   const state = outcome?.finding.state ?? "pending", row = { "data-row": String(i) };
-  return h("li", { class: state, "data-breaks": box, "data-key": String(i) },
+  return h("li", { class: state, "data-breaks": box, "data-key": String(i), "aria-current": String(watched) },
     h("span", { role: "img", "aria-label": state === "noted" ? Words.degraded : Words[state] }, marks[state]),
-    h("div", {}, h("b", {}, title), outcome ? h("p", {}, outcome.finding.text) : "",
-      texts ? h("p", {}, link(Words.watch, "watch", row), link(Words.use, "use", row)) : ""),
+    h("div", {}, h("b", {}, title), outcome ? h("p", {}, resultOf(outcome, rows)) : "",
+      texts ? h("p", {}, link(Words.watch, "watch", row), link(Words.use, "use", row)) : "",
+      watched ? h("p", {}, h("b", {}, SweepWords.watched)) : ""),
   );
 }
 
@@ -120,24 +128,24 @@ export class Breaks {
     return i >= 0 && h("p", { "data-key": "reported" }, link(SweepWords.watch, "watch", { "data-row": String(i) }));
   }
 
-  /** folded: the list stays closed. */
-  section(folded: boolean): HTMLElement {
+  /** folded: the list stays closed. watched: the title of the trial run, if one is shown. */
+  section(folded: boolean, watched: string | undefined): HTMLElement {
     const state = this.#state.value, rows = this.#rows.value, open = this.#open.value && !folded;
     if (state === "off") return button(Words.breakEach, { class: "ql-b verdict-wide", "data-do": "break", "data-key": "break" });
     const progress = rows ? progressOf(rows) : state === "running" ? SweepWords.starting : "";
     const toggle = link(open ? SweepWords.hide : SweepWords.show, open ? "close" : "break", { "data-key": "toggle", "aria-expanded": String(open) });
     return h("section", { class: "verdict-breaks", "data-key": "breaks", "data-state": state },
       h("header", {}, h("h3", {}, SweepWords.title), h("p", { class: "verdict-note" }, progress), toggle),
-      ...(open ? this.#list(state, rows ?? []) : []),
+      ...(open ? this.#list(state, rows ?? [], watched) : []),
     );
   }
 
-  #list(state: Sweep["state"], rows: readonly Break[]): HTMLElement[] {
+  #list(state: Sweep["state"], rows: readonly Break[], watched: string | undefined): HTMLElement[] {
     const findings = rows.flatMap((b) => b.outcome?.finding ?? []), { harmful, outages } = breakageOf(findings), busy = state === "running";
     const isEmpty = state === "finished" && !rows.length;
-    const status = this.#error.value || (isEmpty ? Words.nothingToBreak : `${Say.breakage(harmful, outages)} ${Words.breaksHelp}`);
+    const status = this.#error.value || (isEmpty ? Words.nothingToBreak : `${Say.breakage(harmful, outages)} ${caveatOf(rows)} ${Words.breaksHelp}`);
     const control = link(busy ? Words.stop : SweepWords.resume, busy ? "stop" : "break", { "data-key": "control" });
-    const items = rows.slice(0, findings.length + Number(busy)).map(item);
+    const items = rows.slice(0, findings.length + Number(busy)).map((b, i) => item(b, i, rows, b.title === watched));
     const rank = ({ className }: HTMLElement): number => ["noted", "missed"].indexOf(className);
     if (!busy) items.sort((a, b) => rank(b) - rank(a));
     return [

@@ -10,6 +10,7 @@ import { withValue, type Problem } from "../description";
 import type { Diagram } from "../diagram/diagram";
 import { button, part, patch, resetField, type Content } from "../dom";
 import type { Workspace } from "../workspace";
+import { undoAction } from "../undo-action";
 import { checklist } from "./checklist";
 import { pathSection, type Extent } from "./path";
 import { allowsUpdates, changeOf, figuresOf, harmsOf, isSerious, missesOnlyForRefusals, rowsOf, shownRows, type Row } from "./summary";
@@ -53,15 +54,21 @@ class Panel {
     return this.workspace.design.problem.value ?? this.verdicts.refusal.value;
   }
 
+  /** The title of the trial run that is shown in place of the design's own. */
+  get #watched(): string | undefined {
+    return this.workspace.playback.previewed.value;
+  }
+
   get #shownExtent(): Extent {
     return this.#extent.value ?? (this.#selected.value ? "worst" : "key");
   }
 
   content(): Content[] {
-    const { verdicts, problem, workspace: { graded } } = this, current = verdicts.current.value, followed = verdicts.followed.value, { text, tone } = verdicts.headline.value;
+    const { verdicts, problem, workspace: { graded } } = this, current = verdicts.current.value, followed = verdicts.followed.value, { text, tone, isAboutOwnRun } = verdicts.headline.value;
     const said = current && !problem ? verdicts.breaks.headline(current.verdict) : undefined, [before, figure, after] = said?.parts ?? [text, "", ""];
+    const needsLabel = graded ? said !== undefined : isAboutOwnRun && this.#watched !== undefined;
     const headline = h(graded ? "p" : "h2", { class: graded ? "verdict-line" : "verdict-headline", "data-tone": tone, "data-key": "headline", "aria-live": "polite" },
-      (graded && current && !problem ? Words.ownRun : "") + before, h("span", {}, figure), after, said?.also ? h("small", {}, ` ${said.also}`) : "");
+      (needsLabel ? Words.ownRun : "") + before, h("span", {}, figure), after, said?.also ? h("small", {}, ` ${said.also}`) : "");
     if (problem) return [headline, note("problem", Say.onLine(problem.line, problem.text)), button(Words.showText, { "data-do": "text", "data-key": "text" })];
     if (!current) return [headline];
     const path = (followed !== undefined || (!graded && !this.#selected.value && current.verdict.routes.length > 0)) && pathSection(followed, this.#shownExtent, this.#chosenStep.value);
@@ -75,7 +82,7 @@ class Panel {
     const scored = this.#selected.value && targets.length > 0 && !rows.some((r) => r.state === "harmed");
     const extent = scored ? Say.score(targets.filter((r) => r.state === "met").length, targets.length) : drained ? Words.audited : Words.wholeRun;
     // The rows are never about another fault, even if the headline is.
-    const scope = this.verdicts.breaks.hasHeadline(verdict) ? SweepWords.without : extent;
+    const scope = this.#watched !== undefined ? SweepWords.notTrial : this.verdicts.breaks.hasHeadline(verdict) ? SweepWords.without : extent;
     return [
       h("header", { "data-key": "scope" }, note("scope", running ? Words.running : scope), this.#selected.value ? link(folded ? Words.showAll : Words.showLess, "checks") : ""),
       verdict.stopped && h("p", { class: "verdict-stopped", "data-key": "stopped" }, ...coded(sentence(verdict.stopped))),
@@ -88,7 +95,7 @@ class Panel {
       previous && note("previous", ...coded(Say.previous(changeOf(previous.description, description), figuresOf(previous.verdict, verdict)))),
       this.#hint(current),
       targets.length === 0 && button(Words.addTargets, { class: "ql-b verdict-wide", "data-gesture": "targets", "data-key": "targets" }),
-      this.verdicts.breaks.section(folded),
+      this.verdicts.breaks.section(folded, this.#watched),
     ];
   }
 
@@ -123,7 +130,7 @@ class Panel {
       case "watch": return playback.preview(await verdicts.breaks.text(Number(row)), verdicts.breaks.title(Number(row)));
       case "use":
         await design.replace(await verdicts.breaks.text(Number(row)));
-        return workspace.notify(Words.used, { label: Words.undo, go: () => void design.undo() });
+        return workspace.notify(Words.used, undoAction(design, Words.undo));
     }
   }
 

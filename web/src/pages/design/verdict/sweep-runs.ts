@@ -3,6 +3,7 @@
 
 import type { DesignBreaks, DesignVerdict, TextResponse } from "../../../base/bridge/schema";
 import type { Pool, ReservedWorker } from "../../../model/engine/pool";
+import { Gaps } from "../../../base/words/design-sweep";
 import { Words } from "../../../base/words/design-verdict";
 import { afterTry, nextFault, outcomeOf, type Fault, type Outcome } from "./sweep";
 import { sentence } from "./text";
@@ -38,7 +39,7 @@ async function runOf(worker: ReservedWorker, design: string, fault: Break, i: nu
     return [outcomeOf(await verdictIn(worker, text)), [design, text]];
   } catch (e) {
     const text = sentence((e as Error).message || Words.unmeasured);
-    return [{ finding: { state: "unmeasured", text }, audited: false }, undefined];
+    return [{ finding: { state: "unmeasured", text }, gap: Gaps.unmeasured }, undefined];
   }
 }
 

@@ -1,11 +1,11 @@
-// What the faults of "Break each box in turn" add to the headline. Only harm to data counts: nearly every design has a fault that causes
-// an outage.
+// What the faults of "Break each box in turn" add to the headline. Only harm to data changes its tone: nearly every design has a fault
+// that causes an outage.
 
 import type { DesignVerdict } from "../../../base/bridge/schema";
 import * as Say from "../../../base/words/design-sweep";
-import { Words } from "../../../base/words/design-sweep";
+import { Gaps, Words } from "../../../base/words/design-sweep";
 import { refunded, sentence, Words as VerdictWords } from "../../../base/words/design-verdict";
-import { findingOf, type Finding } from "./finding";
+import { breakageOf, findingOf, type Finding } from "./finding";
 import { headlineText, type Headline } from "./headline";
 import { countOf, harmsOf, isSerious, sizeOf } from "./summary";
 
@@ -19,8 +19,8 @@ interface Harm {
 export interface Outcome {
   readonly finding: Finding;
   readonly harm?: Harm | undefined;
-  /** Whether an audit has read back every request. */
-  readonly audited: boolean;
+  /** Why harm could have gone unnoticed. Undefined if an audit has read back every request. */
+  readonly gap?: string | undefined;
 }
 
 export interface Fault {
@@ -54,12 +54,20 @@ function harmOf(v: DesignVerdict, finding: Finding): Harm | undefined {
   return v.undecided && overwritten ? { what: Say.overwritten(sizeOf(overwritten)), tone: "warning" } : undefined;
 }
 
+function gapOf(v: DesignVerdict, finding: Finding): string | undefined {
+  if (v.stopped) return Gaps.unmeasured;
+  if (!v.chart.auditAt) return Gaps.noAudit;
+  if (v.unaudited?.length) return Say.skipped(v.unaudited);
+  if (isOnlyLate(v)) return Gaps.waiting;
+  if (v.counts.some((c) => c.ids && c.name === "unchecked")) return Gaps.unread;
+  return finding.state === "unmeasured" || v.counts.some((c) => c.unmeasured) ? Gaps.unmeasured : undefined;
+}
+
 export function outcomeOf(v: DesignVerdict): Outcome {
   const found = findingOf(v), isLate = isOnlyLate(v);
   const text = v.refunded ? `${sentence(found.text)} ${refunded(v.refunded)}` : found.text;
   const finding: Finding = { ...found, text, state: isLate ? "noted" : found.state };
-  const hasGaps = isLate || Boolean(v.unaudited?.length) || v.counts.some((c) => c.unmeasured || (c.ids && c.name === "unchecked"));
-  return { finding, harm: harmOf(v, finding), audited: v.chart.auditAt > 0 && finding.state !== "unmeasured" && !hasGaps };
+  return { finding, harm: harmOf(v, finding), gap: gapOf(v, finding) };
 }
 
 function severityOf({ harm, finding }: Outcome): number {
@@ -72,7 +80,7 @@ function severityOf({ harm, finding }: Outcome): number {
 export function afterTry<F extends Fault>(fault: F, latest: Outcome): F {
   const { outcome: earlier, tries } = fault;
   const worst = earlier && severityOf(earlier) >= severityOf(latest) ? earlier : { ...latest, moment: tries };
-  return { ...fault, tries: tries + 1, outcome: { ...worst, audited: latest.audited && (earlier?.audited ?? true) } };
+  return { ...fault, tries: tries + 1, outcome: { ...worst, gap: worst.gap ?? earlier?.gap ?? latest.gap } };
 }
 
 /** Whether no further moment can make a fault's outcome worse. */
@@ -92,13 +100,19 @@ export function reportedFault(own: DesignVerdict, { faults }: Sweep): number {
   return first("failed") >= 0 || outcomeOf(own).harm ? first("failed") : first("warning");
 }
 
+/** Says under how many of the tried faults harm could have gone unnoticed, and why. It is "" if there are none. */
+export function caveatOf(faults: readonly Fault[]): string {
+  const outcomes = faults.flatMap((f) => f.outcome ?? []), gaps = outcomes.flatMap((o) => o.gap ?? []);
+  return gaps.length ? Say.unnoticed(gaps.length, outcomes.length, [...new Set(gaps)]) : "";
+}
+
 function statusOf({ state, faults }: Sweep): string {
   if (state === "running") return Words.trying;
   if (state === "unfinished") return Words.unfinished;
   if (state === "off" || !faults.length) return "";
-  const unaudited = faults.filter((f) => !f.outcome?.audited).length;
-  if (unaudited) return Say.unaudited(unaudited, faults.length);
-  return faults.some((f) => f.outcome?.harm) ? Say.nothingElse(faults.length) : Say.harmless(faults.length);
+  const caveat = caveatOf(faults), { outages } = breakageOf(faults.flatMap((f) => f.outcome?.finding ?? []));
+  const lead = (caveat ? Say.noneFound : Say.harmless)(faults.length, faults.some((f) => f.outcome?.harm));
+  return `${Say.withOutages(lead, outages)} ${caveat}`;
 }
 
 /** Adds a sweep to the headline of the design's own run. */

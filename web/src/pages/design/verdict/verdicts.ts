@@ -46,7 +46,7 @@ export class Verdicts implements Analysis {
     const verdict = this.current.value?.verdict;
     if (!verdict) return { text: Words.running, tone: "" };
     const headline = this.breaks.headline(verdict);
-    return { text: headlineText(headline), tone: headline.tone };
+    return { text: headlineText(headline), tone: headline.tone, isAboutOwnRun: !this.breaks.hasHeadline(verdict) };
   });
 
   readonly chart = computed(() => {
