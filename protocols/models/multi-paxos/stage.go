@@ -1,8 +1,8 @@
 package multipaxos
 
 import (
-	"encoding/hex"
 	"strconv"
+	"strings"
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/replog"
@@ -70,12 +70,12 @@ func (s *server) describeSlot(number int) replog.Entry {
 	return replog.Entry{Text: label(x.value), Request: requestIn(number, x.value), Epoch: x.ballot, Committed: x.chosen}
 }
 
-// requestIn names a proposal. It stays in its slot, and the protocol tells it from others for that slot only by its value.
+// requestIn names a proposal, in one word. It stays in its slot, and the protocol tells it from others for that slot only by its value.
 func requestIn(slot int, value string) string {
 	if value == "" {
 		return ""
 	}
-	return strconv.Itoa(slot) + "." + hex.EncodeToString([]byte(value))
+	return strconv.Itoa(slot) + "." + strings.ReplaceAll(strconv.QuoteToASCII(value), " ", `\x20`)
 }
 
 func describeWrite(command any) string {
