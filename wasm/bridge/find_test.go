@@ -39,7 +39,7 @@ func (p *page) defaultSearch(at playhead, upcoming []event) string {
 	}
 	if offer.TooLarge {
 		text, asks = offer.Small.Scenario, offer.Small.Asks
-	} else if asks == nil {
+	} else if asks == nil || len(offer.Asks) > 0 && strings.Contains(text, " load ") {
 		asks = offer.Asks
 	}
 	body := strings.TrimSpace(text) + "\n----\nfaults"

@@ -120,6 +120,7 @@ func TestAPlayingSandboxIsSearchedFromTheDefaultForm(t *testing.T) {
 	p.finding("")
 	p.must("the form has commands", `lab.figure.player.playing && finds().querySelector('textarea').value`)
 	p.run(`lab.figure.player.pause()`)
+	p.must("the commands don't depend on the load's phase", `/^c1 put.*A\nc2 get.*\nc2 get/.test(finds().querySelector('textarea').value)`)
 	p.click(`press('Find a bad run')`)
 	p.until("a stale read is shown", `$('.branches [aria-selected=true]')?.textContent === 'bad-run' && finds().querySelector('li')`)
 	p.must("the loads have ended, and the run fails as expected",

@@ -91,10 +91,14 @@ export class SearchForm {
     if (!this.#edited && (first || !view.playing)) this.#suggest(view);
   }
 
-  /** Suggests the run's upcoming commands. At its end, and for the small cluster, it suggests the protocol's defaults. */
+  /**
+   * Suggests the run's upcoming commands. At its end, and for the small cluster, it suggests the protocol's defaults. It also does under
+   * a load, whose next few commands are a matter of chance: they may all be reads.
+   */
   #suggest({ run, k }: View): void {
     const upcoming = run.events.slice(k).filter((e) => e.k === "command" && !e.c).slice(0, maxSuggestedCommands).map((e) => `${e.n} ${e.x ?? ""}`.trim());
-    const text = (this.small ? this.#recipe.asks : upcoming.length ? upcoming : this.defaults.asks).join("\n");
+    const loaded = this.defaults.asks.length > 0 && run.events.some((e) => e.k === "action" && e.x?.startsWith("load "));
+    const text = (this.small ? this.#recipe.asks : upcoming.length && !loaded ? upcoming : this.defaults.asks).join("\n");
     if (this.#commands.value !== text) this.#commands.value = text;
   }
 
