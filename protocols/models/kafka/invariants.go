@@ -67,7 +67,7 @@ func checkDurability(g *engine.Global) error {
 		producers = append(producers, p)
 	}
 	for id, b := range engine.Each[*broker](g) {
-		for i := range b.replicas {
+		for i := range min(len(b.replicas), len(k.metadata.Partitions)) { // a controller that has lost its disk forgets added partitions
 			r := &b.replicas[i]
 			if r.Leader.ID != id || r.Leader.LeaderEpoch < k.metadata.Partitions[i].Leader.LeaderEpoch {
 				continue
