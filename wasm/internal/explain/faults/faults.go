@@ -87,16 +87,6 @@ func Of(p *engine.Protocol, actions []sim.Placed, marks []scenario.Mark) *Run {
 	return r
 }
 
-// Count returns the number of faults.
-func (r *Run) Count() (n int) {
-	for i := range r.Changes {
-		if !r.Changes[i].Repair {
-			n++
-		}
-	}
-	return n
-}
-
 func (c *Change) add(action int, line string) {
 	c.Actions = append(c.Actions, action)
 	c.Lines = append(c.Lines, line)

@@ -58,6 +58,15 @@ func TestActionsAreGroupedAndDescribed(t *testing.T) {
 	}
 }
 
+func countFaults(run *faults.Run) (n int) {
+	for _, c := range run.Changes {
+		if !c.Repair {
+			n++
+		}
+	}
+	return n
+}
+
 func TestEveryLastingFaultHasItsRepair(t *testing.T) {
 	for lines, want := range map[string]string{
 		"crash n1; lose n2":             "Restart n1 and n2: restart n1; restart n2",
@@ -78,8 +87,8 @@ func TestEveryLastingFaultHasItsRepair(t *testing.T) {
 			t.Errorf("%s:\n got %s\nwant %s", lines, got, want)
 		}
 		repaired, w := play(t, lines+"; run 1s; "+strings.Join(undo.Lines, "; "))
-		if left := repaired.Undo(w).Lines; len(left) > 0 || repaired.Count() != run.Count() {
-			t.Errorf("%s: the repair leaves %q, and %d faults become %d", lines, left, run.Count(), repaired.Count())
+		if left := repaired.Undo(w).Lines; len(left) > 0 || countFaults(repaired) != countFaults(run) {
+			t.Errorf("%s: the repair leaves %q, and %d faults become %d", lines, left, countFaults(run), countFaults(repaired))
 		}
 	}
 }
