@@ -41,8 +41,8 @@ func (r *run) explainHarm(a *engine.Answer) bool {
 	return true
 }
 
-// repeated returns two transactions for one request, of which the first committed. The second committed too, or its abort is what the
-// client was told.
+// repeated returns two transactions for one request, of which the first committed. The second committed too, or its abort was the
+// client's response.
 func (r *run) repeated() (first, again *tx) {
 	earlier := map[engine.OpID]*tx{}
 	for i := range r.txs {
@@ -67,7 +67,7 @@ func (r *run) explainRepeat(a *engine.Answer, first, again *tx) {
 		second := r.written(again).First(isOutcome)
 		a.Because(second, "", "% commits a second time", again.name).Citing(claimStep(again, second))
 	} else {
-		a.Conclude(engine.Broken, "Wrong response", "% committed, but % was told that it aborted", first.name, c.Client).Citing(r.claimOutcome(first))
+		a.Conclude(engine.Broken, "Wrong response", "% committed, but %'s response says that it aborted", first.name, c.Client).Citing(r.claimOutcome(first))
 		a.Because(r.Past.Returned(c.ID), engine.At(c.Client), "% learns that this second transaction aborted", c.Client)
 	}
 	a.Explain("The coordinator recognizes a client's retry only by a record on its disk.")

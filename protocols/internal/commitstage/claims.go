@@ -76,7 +76,7 @@ func (r *run) claimLateVotes(t *tx) (claims []engine.Claim) {
 	return claims
 }
 
-// claimMissingAcks claims that the Acks without which a step commits had not come. Those of other transactions shorten that time.
+// claimMissingAcks claims that the Acks without which a step commits had not come. Other transactions' Acks shorten that time.
 func (r *run) claimMissingAcks(t *tx, step engine.Moment) (claims []engine.Claim) {
 	polled := r.polled(t, step)
 	other := r.Past.Remembered("ack").From(polled).Before(step).Last(func(m engine.Moment) bool { return m.Node == step.Node && m.Text != t.id.String() })

@@ -9,7 +9,7 @@ import (
 )
 
 // A wait is the time for which one participant is in doubt about one transaction, and so holds its locks. Every such duration that the
-// page shows is that of a wait.
+// page shows comes from a wait.
 type wait struct {
 	voted engine.Moment // the step that wrote the prepared record
 	ended engine.Moment // the step that wrote the outcome, or the loss of the participant's state; the zero value while it lasts

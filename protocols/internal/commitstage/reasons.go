@@ -233,7 +233,7 @@ func (r *run) everywhere(t *tx) string {
 	return either(len(r.settlers(t)) == len(t.participants()), " at every participant", "")
 }
 
-// claimFinished claims a transaction's outcome, and that of each participant that has written it.
+// claimFinished claims a transaction's outcome, also at each participant that has written it.
 func (r *run) claimFinished(t *tx) []engine.Claim {
 	return append(r.claimEach(t, r.settlers(t)), r.claimOutcome(t))
 }

@@ -15,7 +15,7 @@ func Audit() engine.Audit {
 		FailedButApplied: func(g *engine.Global, ops []engine.Op) []engine.Harm { return reconcile(g, ops).applied },
 		Keep: func(n engine.Node) any {
 			if p, ok := n.(Participant); ok {
-				return p.Kept().self.anew
+				return p.Kept().self.wiped
 			}
 			return nil
 		},
@@ -79,7 +79,7 @@ func booksBegan(g *engine.Global, slot int) (began int64) {
 			restarted = process.Restarted
 		}
 	}
-	if up && p.Kept().self.anew {
+	if up && p.Kept().self.wiped {
 		return restarted
 	}
 	return began

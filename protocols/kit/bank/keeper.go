@@ -21,8 +21,8 @@ type Keeper struct {
 // self is no part of the state.
 type self struct {
 	canon.Const
-	id   engine.NodeID
-	anew bool // this process has restarted without its disk; only the audit reads that
+	id    engine.NodeID
+	wiped bool // this process has restarted without its disk; only the audit reads that
 }
 
 // Keep is the Keeper of a node that is born.
@@ -87,7 +87,7 @@ func (k *Keeper) read(disk *engine.Disk) (had bool) {
 
 // BeginsAnew says that a participant is back without its disk.
 func (k *Keeper) BeginsAnew(out *engine.Out) {
-	k.self.anew = true
+	k.self.wiped = true
 	out.Note("% restarts with an empty disk. Its accounts are reset to their initial balances.", k.self.id)
 }
 

@@ -9,7 +9,7 @@ import (
 )
 
 // displacement says why a value that the audit found in a confirmed write's place is harm. It returns "" if the value may be a later
-// update. What the other request's visitor was told makes no difference.
+// update. The other request's response makes no difference.
 func (r *Run) displacement(l ledger, h *hold, value string) string {
 	const never = engine.Time(1<<63 - 1)
 	ops := machine.RequestsIn(value)
