@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"time"
 
+	"quorumlab/protocols/internal/trace"
 	"quorumlab/protocols/maelstrom/internal/check"
 	"quorumlab/protocols/maelstrom/internal/cluster"
 	"quorumlab/protocols/maelstrom/internal/host"
-	"quorumlab/protocols/maelstrom/internal/trace"
 	"quorumlab/protocols/outcome"
 )
 

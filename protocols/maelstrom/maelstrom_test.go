@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 	"quorumlab/protocols/outcome"
 )
 

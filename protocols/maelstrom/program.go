@@ -13,9 +13,9 @@ import (
 	"strings"
 
 	"quorumlab/protocols/internal/recording"
+	"quorumlab/protocols/internal/trace"
 	"quorumlab/protocols/maelstrom/internal/cluster"
 	"quorumlab/protocols/maelstrom/internal/host"
-	"quorumlab/protocols/maelstrom/internal/trace"
 )
 
 // probeMessages is the length of the run that shows whether a program works in virtual time.

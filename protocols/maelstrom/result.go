@@ -6,9 +6,9 @@ import (
 	"time"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/record"
 	"quorumlab/protocols/internal/recording"
-	"quorumlab/protocols/maelstrom/internal/record"
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 	"quorumlab/protocols/outcome"
 )
 

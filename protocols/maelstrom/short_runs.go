@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"time"
 
+	"quorumlab/protocols/internal/trace"
 	"quorumlab/protocols/maelstrom/internal/check"
-	"quorumlab/protocols/maelstrom/internal/trace"
 )
 
 const (

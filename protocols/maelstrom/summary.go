@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
+	"quorumlab/protocols/internal/trace"
 	"quorumlab/protocols/maelstrom/internal/check"
-	"quorumlab/protocols/maelstrom/internal/trace"
 )
 
 // A summary adds up the runs of full length.

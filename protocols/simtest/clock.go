@@ -12,7 +12,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"quorumlab/protocols/simtest/internal/stacks"
+	"quorumlab/protocols/internal/stacks"
 	"quorumlab/protocols/simtest/internal/world"
 )
 

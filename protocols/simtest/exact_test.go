@@ -156,7 +156,7 @@ func TestExactMode(t *testing.T) {
 		}
 	})
 	run := s.record
-	testinput.Files(t, "internal/exacthost", "../internal/wasi", "clock_wasip1.go")
+	testinput.Files(t, "internal/exacthost", "../internal/gocmd", "../internal/codecache", "clock_wasip1.go")
 	first := run(0)
 	for range 10 {
 		if again := run(0); again.String() != first.String() {

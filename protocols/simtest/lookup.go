@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 
 	"quorumlab/protocols/internal/recording"
-	"quorumlab/protocols/simtest/internal/stacks"
+	"quorumlab/protocols/internal/stacks"
 	"quorumlab/protocols/simtest/internal/world"
 )
 

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"quorumlab/protocols/internal/recording"
-	"quorumlab/protocols/simtest/internal/stacks"
+	"quorumlab/protocols/internal/stacks"
 	"quorumlab/protocols/simtest/internal/world"
 )
 

@@ -5,7 +5,7 @@ import (
 	"log"
 
 	"quorumlab/protocols/internal/recording"
-	"quorumlab/protocols/simtest/internal/stacks"
+	"quorumlab/protocols/internal/stacks"
 	"quorumlab/protocols/simtest/internal/world"
 )
 

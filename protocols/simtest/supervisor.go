@@ -14,8 +14,8 @@ import (
 	"time"
 
 	"quorumlab/protocols/internal/recording"
+	"quorumlab/protocols/internal/stacks"
 	"quorumlab/protocols/simtest/internal/exact"
-	"quorumlab/protocols/simtest/internal/stacks"
 	"quorumlab/protocols/simtest/internal/world"
 )
 

@@ -43,7 +43,8 @@ func rules() []rule {
 		{paths: []string{"protocols/realtest", "protocols/analysis/conformance"}},
 
 		// Tests of users' own code
-		{paths: []string{"protocols/simtest", "server/internal/program/testmodule", "protocols/internal/wasi"}, suites: []string{"simtest"}},
+		{paths: []string{"protocols/simtest", "server/internal/program/testmodule", "protocols/internal/gocmd", "protocols/internal/codecache",
+			"protocols/internal/stacks"}, suites: []string{"simtest"}},
 		{paths: []string{"protocols/maelstrom/example"}, suites: []string{"maelstrom"}},
 		{paths: []string{"protocols/maelstrom"}},
 

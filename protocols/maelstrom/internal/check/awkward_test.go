@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 func TestAFinalPollThatSucceedsWhenRepeatedIsNotUnanswered(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // carrierSearchMax limits how many bytes of messages one search decodes.

@@ -5,7 +5,7 @@ import (
 	"maps"
 	"strconv"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // sampleBytes is how much of each type of message findCarriers reads.

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 func findingsOf(run *trace.Run, o Options) []trace.Finding { return Run(run, o).Findings }

@@ -20,7 +20,7 @@ import (
 	"slices"
 	"time"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // The isolation levels of txn-rw-register.

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // checkEarlyCounts requires that each read before the final ones is the sum of some of the additions so far. It may lack any of

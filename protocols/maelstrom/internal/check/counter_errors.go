@@ -3,7 +3,7 @@ package check
 import (
 	"slices"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // asIndefinite returns additions with a copy in place of each that failed, whose outcome is unknown.

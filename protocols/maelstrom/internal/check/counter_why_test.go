@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // serveStored keeps a counter in a service. update stores a sum after a read, and calls done to acknowledge or again to

@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/protocols/internal/trace"
 	"quorumlab/protocols/maelstrom/internal/check"
-	"quorumlab/protocols/maelstrom/internal/trace"
 	"quorumlab/protocols/maelstrom/internal/workload"
 )
 

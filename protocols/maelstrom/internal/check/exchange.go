@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/internal/recording"
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // An exchange is a delivered request with its response.

@@ -1,6 +1,6 @@
 package check
 
-import "quorumlab/protocols/maelstrom/internal/trace"
+import "quorumlab/protocols/internal/trace"
 
 // An explanation is the mechanism behind a finding. The zero value says that none was found.
 type explanation struct {

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // never is the index of a step that did not happen.

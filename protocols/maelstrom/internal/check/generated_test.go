@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/protocols/internal/trace"
 	"quorumlab/protocols/maelstrom/internal/check"
-	"quorumlab/protocols/maelstrom/internal/trace"
 )
 
 // finalCount returns the verdict on a history of pn-counter that ends with a final read of a value.

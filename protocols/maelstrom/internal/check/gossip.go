@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // The methods in this file find additions that did not reach the node of the read.

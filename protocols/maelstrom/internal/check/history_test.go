@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/protocols/internal/trace"
 	"quorumlab/protocols/maelstrom/internal/check"
-	"quorumlab/protocols/maelstrom/internal/trace"
 )
 
 // history returns a run without messages, whose operations follow each other. Each line is a request, " => " and an

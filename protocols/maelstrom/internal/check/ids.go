@@ -7,7 +7,7 @@ import (
 	"strconv"
 
 	"quorumlab/protocols/internal/recording"
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // checkIDs requires that no two responses have the same ID. IDs are compared as JSON texts, so long numbers keep all

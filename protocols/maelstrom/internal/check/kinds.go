@@ -1,6 +1,6 @@
 package check
 
-import "quorumlab/protocols/maelstrom/internal/trace"
+import "quorumlab/protocols/internal/trace"
 
 // The kinds of finding that are about something not happening, and so depend on the length of a run.
 const (

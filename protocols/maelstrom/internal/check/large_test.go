@@ -5,9 +5,9 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/protocols/internal/trace"
 	"quorumlab/protocols/maelstrom/internal/check"
 	"quorumlab/protocols/maelstrom/internal/cluster"
-	"quorumlab/protocols/maelstrom/internal/trace"
 	"quorumlab/protocols/maelstrom/internal/workload"
 )
 

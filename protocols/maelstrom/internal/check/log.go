@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // A logRecord is a response's claim that a message is at an offset of a key.

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // lostSend finds an acknowledged message that no poll returned, although one returned a later offset.

@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // A logCursor is one client's view of one key.

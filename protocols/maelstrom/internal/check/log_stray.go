@@ -3,7 +3,7 @@ package check
 import (
 	"fmt"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // failedSend finds a polled message whose send definitely failed.

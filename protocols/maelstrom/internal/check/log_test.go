@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // A logGenerator is a correct broker with sparse and huge offsets, and its clients.

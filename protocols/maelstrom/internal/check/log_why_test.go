@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // The bodies of kafka, for key 7.

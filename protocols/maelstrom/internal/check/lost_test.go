@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/protocols/internal/trace"
 	"quorumlab/protocols/maelstrom/internal/check"
-	"quorumlab/protocols/maelstrom/internal/trace"
 )
 
 // A toySet is the state of a broadcast node.

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 func TestAValueLostWithinANodeCitesItsArrival(t *testing.T) {

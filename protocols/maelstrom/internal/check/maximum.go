@@ -4,7 +4,7 @@ import (
 	"maps"
 
 	"quorumlab/protocols/internal/recording"
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // A maxCounter is a node that keeps one number, and merges it with another node's by taking the maximum.

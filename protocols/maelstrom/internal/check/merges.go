@@ -3,7 +3,7 @@ package check
 import (
 	"slices"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // The methods in this file compute what a common wrong way of counting would give, and explain the read if it gives

@@ -3,7 +3,7 @@ package check
 import (
 	"slices"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // checkNemesis requires that each of the faults was injected at least once.

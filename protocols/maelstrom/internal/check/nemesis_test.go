@@ -4,9 +4,9 @@ import (
 	"slices"
 	"testing"
 
+	"quorumlab/protocols/internal/trace"
 	"quorumlab/protocols/maelstrom/internal/check"
 	"quorumlab/protocols/maelstrom/internal/cluster"
-	"quorumlab/protocols/maelstrom/internal/trace"
 )
 
 func TestOnlyTheFaultThatARunHadCountsAsInjected(t *testing.T) {

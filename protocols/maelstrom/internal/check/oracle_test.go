@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // A recordedVerdict is a history with the verdict of Maelstrom's own checkers (cb7f072, with Jepsen 0.3.7, Elle and

@@ -6,7 +6,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/history"
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // registerUnset is the state of a key that does not exist. Every other state is the JSON text of a value.

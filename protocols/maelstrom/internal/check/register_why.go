@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/history"
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // A registerViolation is the earliest response that no order of a key's operations explains.

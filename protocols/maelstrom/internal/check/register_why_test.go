@@ -3,7 +3,7 @@ package check
 import (
 	"testing"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 func TestRegisterViolationsCiteTheirCause(t *testing.T) {

@@ -3,7 +3,7 @@ package check
 import (
 	"fmt"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // swaps reports whether the operation is a cas that succeeded.

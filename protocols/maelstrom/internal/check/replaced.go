@@ -6,7 +6,7 @@ import (
 	"maps"
 	"slices"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // A sighting is a sign that a node had the value.

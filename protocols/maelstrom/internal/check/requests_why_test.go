@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // serveIDs responds with what next returns, given how many IDs the process has returned.

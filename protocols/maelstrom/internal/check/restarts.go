@@ -3,7 +3,7 @@ package check
 import (
 	"fmt"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // forgottenInKill finds that the read lacks exactly what killed nodes had acknowledged, or exactly what preceded its

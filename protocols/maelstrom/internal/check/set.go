@@ -6,7 +6,7 @@ import (
 	"sort"
 	"time"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // setTerms are the names in which broadcast and g-set differ.

@@ -3,7 +3,7 @@ package check
 import (
 	"slices"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // onlyStale finds stale reads of a service that account for the whole error of the final read.

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"quorumlab/protocols/internal/recording"
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // A story builds a small run in real time, with a millisecond between steps. Its methods return the IDs of messages.

@@ -3,7 +3,7 @@ package check
 import (
 	"math/big"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // sums are the values that a counter can have: the acknowledged additions, plus any subset of those with an unknown

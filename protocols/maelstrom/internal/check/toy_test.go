@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
+	"quorumlab/protocols/internal/trace"
 	"quorumlab/protocols/maelstrom/internal/node"
-	"quorumlab/protocols/maelstrom/internal/trace"
 )
 
 // A toy is a node that runs in the test's own process. Its program registers handlers once it has been initialized.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"sort"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // countedTwice finds a read that counts more than all additions so far, and a repeated message before it.

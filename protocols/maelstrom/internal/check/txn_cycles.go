@@ -1,6 +1,6 @@
 package check
 
-import "quorumlab/protocols/maelstrom/internal/trace"
+import "quorumlab/protocols/internal/trace"
 
 // writeCycle finds G0. Like Maelstrom, it knows that one write follows another only if its transaction first read the other. A
 // cycle on a single key is what Elle calls cyclic versions, which it forbids at the same levels.

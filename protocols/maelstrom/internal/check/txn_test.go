@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // txnBodies returns the request and the response for steps such as "r1=5 w1=6 r2=null".

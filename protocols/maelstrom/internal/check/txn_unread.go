@@ -5,7 +5,7 @@ import (
 	"slices"
 	"sort"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // unreadWrites reports a run whose transactions never read each other's writes, which no isolation check can fail.

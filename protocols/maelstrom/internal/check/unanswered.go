@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // showOutcome says what a client got instead of success: "no response", a malformed one, or an error.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // shownMax is the most characters of a user's value that a sentence quotes.

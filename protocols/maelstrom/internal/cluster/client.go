@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"quorumlab/protocols/internal/recording"
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 	"quorumlab/protocols/maelstrom/internal/workload"
 )
 

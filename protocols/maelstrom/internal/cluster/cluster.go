@@ -25,9 +25,9 @@ import (
 	"time"
 
 	"quorumlab/protocols/internal/recording"
+	"quorumlab/protocols/internal/trace"
 	"quorumlab/protocols/maelstrom/internal/node"
 	"quorumlab/protocols/maelstrom/internal/service"
-	"quorumlab/protocols/maelstrom/internal/trace"
 	"quorumlab/protocols/maelstrom/internal/workload"
 )
 

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/protocols/internal/record"
 	"quorumlab/protocols/internal/recording"
-	"quorumlab/protocols/maelstrom/internal/record"
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 func TestASeedRepeatsAndAnotherDiffers(t *testing.T) {

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/protocols/internal/trace"
 	"quorumlab/protocols/maelstrom/internal/node"
-	"quorumlab/protocols/maelstrom/internal/trace"
 	"quorumlab/protocols/maelstrom/internal/workload"
 )
 

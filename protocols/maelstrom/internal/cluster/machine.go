@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"quorumlab/protocols/internal/recording"
+	"quorumlab/protocols/internal/trace"
 	"quorumlab/protocols/maelstrom/internal/node"
-	"quorumlab/protocols/maelstrom/internal/trace"
 )
 
 // A phase says how far a node's process has come, which decides what it is given.

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"quorumlab/protocols/internal/recording"
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // LatencyDists lists the distributions of latency.

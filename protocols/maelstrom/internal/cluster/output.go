@@ -13,8 +13,8 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/recording"
+	"quorumlab/protocols/internal/trace"
 	"quorumlab/protocols/maelstrom/internal/node"
-	"quorumlab/protocols/maelstrom/internal/trace"
 )
 
 const (

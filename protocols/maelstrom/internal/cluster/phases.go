@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"quorumlab/protocols/internal/recording"
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 const (

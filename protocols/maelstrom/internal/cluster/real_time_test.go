@@ -5,10 +5,10 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/protocols/internal/record"
 	"quorumlab/protocols/internal/recording"
+	"quorumlab/protocols/internal/trace"
 	"quorumlab/protocols/maelstrom/internal/node"
-	"quorumlab/protocols/maelstrom/internal/record"
-	"quorumlab/protocols/maelstrom/internal/trace"
 	"quorumlab/protocols/maelstrom/internal/workload"
 )
 

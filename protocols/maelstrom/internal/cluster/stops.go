@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"quorumlab/protocols/internal/trace"
 	"quorumlab/protocols/maelstrom/internal/service"
-	"quorumlab/protocols/maelstrom/internal/trace"
 )
 
 // These are the findings that end a run early.

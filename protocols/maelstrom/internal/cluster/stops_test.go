@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"quorumlab/protocols/internal/trace"
 	"quorumlab/protocols/maelstrom/internal/node"
-	"quorumlab/protocols/maelstrom/internal/trace"
 )
 
 func prints(text string) fake { return func(n *fakeNode, _ trace.Object) { n.print("%s", text) } }

@@ -13,7 +13,7 @@ import (
 	"slices"
 	"strings"
 
-	"quorumlab/protocols/internal/wasi"
+	"quorumlab/protocols/internal/gocmd"
 )
 
 // IsGoBinary reports whether the file is an executable that the go command built.
@@ -34,8 +34,8 @@ func Build(ctx context.Context, source, out string, forWASI bool) error {
 	if info, err := os.Stat(dir); err == nil && !info.IsDir() {
 		dir, target = filepath.Dir(dir), "./"+filepath.Base(dir)
 	}
-	err := build(ctx, wasi.Go{Dir: dir, Env: os.Environ()}, target, out, forWASI)
-	failure, ran := errors.AsType[*wasi.Error](err)
+	err := build(ctx, gocmd.Go{Dir: dir, Env: os.Environ()}, target, out, forWASI)
+	failure, ran := errors.AsType[*gocmd.Error](err)
 	switch {
 	case err == nil:
 		return nil
@@ -51,7 +51,7 @@ func Build(ctx context.Context, source, out string, forWASI bool) error {
 	return fmt.Errorf("cannot build %s: %w", source, err)
 }
 
-func build(ctx context.Context, goCommand wasi.Go, target, out string, forWASI bool) error {
+func build(ctx context.Context, goCommand gocmd.Go, target, out string, forWASI bool) error {
 	native := goCommand.With("GOOS="+runtime.GOOS, "GOARCH="+runtime.GOARCH)
 	if !forWASI {
 		if _, err := dependencies(ctx, native, target); err != nil {
@@ -60,7 +60,7 @@ func build(ctx context.Context, goCommand wasi.Go, target, out string, forWASI b
 		return native.Compile(ctx, out, target, "build")
 	}
 	err := buildForWASI(ctx, goCommand.ForWASI(), target, out)
-	failure, ok := errors.AsType[*wasi.Error](err)
+	failure, ok := errors.AsType[*gocmd.Error](err)
 	if !ok || failure.Package() == "" {
 		return err
 	}
@@ -74,7 +74,7 @@ func build(ctx context.Context, goCommand wasi.Go, target, out string, forWASI b
 
 // dependencies lists all that the target imports, directly or not. It refuses a library, for which go build would write
 // an archive, and leaves other errors to the compiler.
-func dependencies(ctx context.Context, goCommand wasi.Go, target string) ([]string, error) {
+func dependencies(ctx context.Context, goCommand gocmd.Go, target string) ([]string, error) {
 	listing, err := goCommand.Run(ctx, "list", "-e", "-buildvcs=false", "-race=false", "-json=Name,Deps", target)
 	if err != nil {
 		return nil, err
@@ -92,7 +92,7 @@ func dependencies(ctx context.Context, goCommand wasi.Go, target string) ([]stri
 	return p.Deps, nil
 }
 
-func buildForWASI(ctx context.Context, goCommand wasi.Go, target, out string) error {
+func buildForWASI(ctx context.Context, goCommand gocmd.Go, target, out string) error {
 	imported, err := dependencies(ctx, goCommand, target)
 	if err != nil {
 		return err
@@ -104,7 +104,7 @@ func buildForWASI(ctx context.Context, goCommand wasi.Go, target, out string) er
 		return goCommand.Compile(ctx, out, target, command...)
 	}
 	err = compile("build")
-	if failure, ok := errors.AsType[*wasi.Error](err); !ok || !strings.Contains(failure.Output, "github.com/sirupsen/logrus") {
+	if failure, ok := errors.AsType[*gocmd.Error](err); !ok || !strings.Contains(failure.Output, "github.com/sirupsen/logrus") {
 		return err
 	}
 	// Up to 1.9.3, logrus compiles for WASI only with the tag appengine. That changes other packages too, so it is a last resort.

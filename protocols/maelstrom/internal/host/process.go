@@ -14,8 +14,8 @@ import (
 	"syscall"
 	"time"
 
+	"quorumlab/protocols/internal/trace"
 	"quorumlab/protocols/maelstrom/internal/node"
-	"quorumlab/protocols/maelstrom/internal/trace"
 )
 
 // A Command is a program that runs in real time. It implements [node.Program].

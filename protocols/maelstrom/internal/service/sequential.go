@@ -4,7 +4,7 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // statesKept is how many of its latest states seq-kv can answer from.

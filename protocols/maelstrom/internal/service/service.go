@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 	"math/rand/v2"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // The error codes that services return.

@@ -5,7 +5,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 func seeded(name string, seed uint64) Service { return New(name, rand.New(rand.NewPCG(seed, 1))) }

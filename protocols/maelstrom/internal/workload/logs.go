@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strconv"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 const (

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 const (

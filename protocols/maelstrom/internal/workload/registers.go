@@ -3,7 +3,7 @@ package workload
 import (
 	"math/rand/v2"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 const (

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"quorumlab/protocols/internal/recording"
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // A shape is what a field of a response must hold.

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"time"
 
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // The workloads.

@@ -13,7 +13,7 @@ import (
 	"path/filepath"
 	"runtime/debug"
 
-	"quorumlab/protocols/internal/wasi"
+	"quorumlab/protocols/internal/gocmd"
 )
 
 // The guest sees the same paths on every machine, because even their lengths can change a run.
@@ -43,7 +43,7 @@ type Host struct {
 
 // Start compiles the tests in packageDir and starts a host for them. It keeps its files in tempDir.
 func Start(ctx context.Context, packageDir, tempDir string, env []string) (*Host, error) {
-	goCommand := wasi.Go{Dir: packageDir, Env: env}.With("CGO_ENABLED=0")
+	goCommand := gocmd.Go{Dir: packageDir, Env: env}.With("CGO_ENABLED=0")
 	goMod, err := goCommand.Run(ctx, "env", "GOMOD")
 	if err != nil {
 		return nil, fmt.Errorf("exact mode needs the go command and the package's source: %w", err)
@@ -82,7 +82,7 @@ func BuildSetting(flag string) string {
 }
 
 func compileError(err error) error {
-	if failure, ok := errors.AsType[*wasi.Error](err); ok && failure.Package() != "" {
+	if failure, ok := errors.AsType[*gocmd.Error](err); ok && failure.Package() != "" {
 		return fmt.Errorf("package %s does not compile for WASI (GOOS=wasip1), which exact mode needs; "+
 			"use the default mode, or keep that package out of this test\n%s", failure.Package(), failure.Output)
 	}

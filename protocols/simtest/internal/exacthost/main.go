@@ -25,7 +25,7 @@ import (
 	"github.com/tetratelabs/wazero/imports/wasi_snapshot_preview1"
 	"github.com/tetratelabs/wazero/sys"
 
-	"quorumlab/protocols/internal/wasi/codecache"
+	"quorumlab/protocols/internal/codecache"
 	"quorumlab/protocols/simtest/internal/exact"
 )
 

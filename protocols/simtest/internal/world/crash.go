@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"quorumlab/protocols/engine"
-	"quorumlab/protocols/simtest/internal/stacks"
+	"quorumlab/protocols/internal/stacks"
 )
 
 // crash ends a host's process, in a step that the caller has recorded.

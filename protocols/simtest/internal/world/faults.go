@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/internal/recording"
-	"quorumlab/protocols/simtest/internal/stacks"
+	"quorumlab/protocols/internal/stacks"
 )
 
 // Do applies a fault, and returns once the hosts have reacted to it. A crash at a Save first waits for that Save.

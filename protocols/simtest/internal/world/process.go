@@ -11,7 +11,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/recording"
-	"quorumlab/protocols/simtest/internal/stacks"
+	"quorumlab/protocols/internal/stacks"
 )
 
 type host struct {

@@ -5,7 +5,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/recording"
-	"quorumlab/protocols/simtest/internal/stacks"
+	"quorumlab/protocols/internal/stacks"
 )
 
 // A Death says what a run was doing when the process that simulated it died.

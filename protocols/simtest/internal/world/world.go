@@ -26,7 +26,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/recording"
-	"quorumlab/protocols/simtest/internal/stacks"
+	"quorumlab/protocols/internal/stacks"
 )
 
 // heartbeatEvery is the simulated time after which an idle world shows that it is not stuck.

@@ -17,7 +17,7 @@ import (
 	"github.com/tetratelabs/wazero"
 	"github.com/tetratelabs/wazero/experimental"
 
-	"quorumlab/protocols/internal/wasi/codecache"
+	"quorumlab/protocols/internal/codecache"
 	"quorumlab/protocols/maelstrom/internal/host/memfs"
 )
 

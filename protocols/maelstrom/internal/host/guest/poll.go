@@ -4,8 +4,8 @@ import (
 	"encoding/binary"
 	"time"
 
+	"quorumlab/protocols/internal/trace"
 	"quorumlab/protocols/maelstrom/internal/host/memfs"
-	"quorumlab/protocols/maelstrom/internal/trace"
 )
 
 const (

@@ -1,8 +1,8 @@
 package guest
 
 import (
+	"quorumlab/protocols/internal/trace"
 	"quorumlab/protocols/maelstrom/internal/host/memfs"
-	"quorumlab/protocols/maelstrom/internal/trace"
 )
 
 // The bytes that one step can return. More standard output takes another step; of more standard error, only the end is kept.

@@ -39,7 +39,7 @@ var mainModule = sync.OnceValue(func() string {
 
 func (f frame) isUsers() bool {
 	const simtest = "quorumlab/protocols/simtest"
-	return strings.Contains(f.place, "_test.go:") || f.in(mainModule()+".", mainModule()+"/") && !f.in(simtest+".", simtest+"/internal/")
+	return strings.Contains(f.place, "_test.go:") || f.in(mainModule()+".", mainModule()+"/") && !f.in(simtest+".", simtest+"/internal/", "quorumlab/protocols/internal/stacks.")
 }
 
 // UserLine returns the innermost place of a stack trace that is in the module under test, as "shop.go:12", or "".

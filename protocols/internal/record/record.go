@@ -8,7 +8,7 @@ import (
 
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/recording"
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // The most bytes that a recording keeps of a text.

@@ -6,7 +6,7 @@ import (
 	"sort"
 
 	"quorumlab/protocols/internal/recording"
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // The size of an excerpt. With every text at its longest and escaped, it is still within the format's limits.

@@ -1,5 +1,5 @@
-// Package wasi runs the go command to compile a user's code for WASI. It does not link wazero; package codecache does.
-package wasi
+// Package gocmd runs the go command to compile a user's code: for WASI, or with an overlay on the standard library.
+package gocmd
 
 import (
 	"bytes"

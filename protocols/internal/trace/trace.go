@@ -1,4 +1,5 @@
-// Package trace holds what happened in one run of a cluster of Maelstrom nodes, and what a checker found in it.
+// Package trace holds what happened in one run of real code, and what a checker found in it. Packages maelstrom and gotest fill one
+// in, and package record saves it. Services, operations and JSON bodies are Maelstrom's alone.
 //
 // Every time is measured from the start of the run.
 package trace
@@ -23,7 +24,8 @@ const (
 
 // A Run is one test of one seed.
 type Run struct {
-	Workload string
+	Name     string // of the test; "" stands for the workload
+	Workload string // it also names the checker
 	Seed     uint64
 	Virtual  bool // it ran in virtual time, so causes are exact
 
@@ -34,6 +36,7 @@ type Run struct {
 	Steps    []Step    // in order; neighbors can have the same time
 	Messages []Message // in order of sending; IDs count from 1
 	Logs     []Log     // in order of their steps
+	Shows    []Show    // in order of their steps
 	Ops      []Op      // in order of their calls; init and topology are not operations
 	End      time.Duration
 
@@ -61,7 +64,7 @@ func (r *Run) BusiestType() (name string, count int) {
 //
 //   - Start and Wake set Host. A service starts just before it receives its first message.
 //   - Receive sets Host and Message.
-//   - Lose sets Message, which a partition dropped.
+//   - Lose sets Message, whose Fate says why.
 //   - Refuse sets Host and Message, which arrived while the node was down.
 //   - Inject sets Fault: partition, cut, heal, crash, restart, pause or resume. A restart also sets Host, and runs its code.
 type Step struct {
@@ -81,6 +84,7 @@ const (
 	Delivered               // its receiver got it
 	Partitioned             // its link was cut
 	NodeDown                // its receiver had been killed
+	Dropped                 // the network lost it at random
 )
 
 // A Message is one line that a node, a service or a client sent.
@@ -92,6 +96,7 @@ type Message struct {
 	// Body is a JSON object. Once a run has kept very many bytes, long bodies between nodes are cut short, and Clipped is set.
 	Body    []byte
 	Clipped bool
+	Detail  string // stands in for Body where that is nil: "Term=3 LeaderId=0"
 
 	Fate   Fate
 	Sent   int // index of the step
@@ -108,6 +113,12 @@ type Message struct {
 type Log struct {
 	Step int // index of a step of that node
 	Text string
+}
+
+// A Show is a new value of one of a node's fields. A crash clears them all.
+type Show struct {
+	Step        int // index of a step of that node
+	Name, Value string
 }
 
 // An Object is a decoded JSON object. Its values are nil, bool, string, [encoding/json.Number], []any and Object.

@@ -10,7 +10,7 @@ import (
 
 	"quorumlab/protocols/history"
 	"quorumlab/protocols/internal/recording"
-	"quorumlab/protocols/maelstrom/internal/trace"
+	"quorumlab/protocols/internal/trace"
 )
 
 // A builder makes a run step by step.
