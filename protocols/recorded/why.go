@@ -51,14 +51,16 @@ func (r *replay) why() (reasons []engine.Reason) {
 	return reasons
 }
 
-// citations pins each reason to the sender and the receiver of its message.
+// citations pins each reason to the sender and the receiver of its message, or to the host of its step.
 func (r *replay) citations() (reasons []engine.Reason) {
 	for _, c := range r.Explanation.Citations {
-		m := &r.Messages[c.Message-1]
-		pins := []engine.End{engine.At(r.id(m.From)), engine.At(r.id(m.To))}
-		moment := r.moment(r.CitedStep(c))
-		moment.Name = recording.Cite
-		reasons = append(reasons, engine.Reason{Moment: moment, Text: engine.Plain(c.Text), Pins: slices.Compact(pins)})
+		reason := r.reason(r.CitedStep(c), engine.Plain(c.Text))
+		reason.Moment.Name = recording.Cite
+		if c.Message != 0 {
+			m := &r.Messages[c.Message-1]
+			reason.Pins = slices.Compact([]engine.End{engine.At(r.id(m.From)), engine.At(r.id(m.To))})
+		}
+		reasons = append(reasons, reason)
 	}
 	return reasons
 }

@@ -2,6 +2,7 @@ package record
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"sort"
 
@@ -17,6 +18,7 @@ const (
 	nodesMax      = 100 // that are kept without a message, which leaves room for clients
 	faultBytesMax = 4 << 20
 	logBytesMax   = 256 << 10
+	showBytesMax  = 2 << 20
 	stepLogsMax   = 50
 	lineBytes     = 30 // about what a line takes without its text
 )
@@ -28,6 +30,7 @@ type selection struct {
 	messages map[int]bool // by ID
 	faults   map[int]bool // by step
 	logs     []trace.Log  // in order of their steps
+	shows    []trace.Show // likewise
 }
 
 func emptySelection(run *trace.Run) *selection {
@@ -36,7 +39,7 @@ func emptySelection(run *trace.Run) *selection {
 
 func everything(run *trace.Run) *selection {
 	s := emptySelection(run)
-	s.logs = run.Logs
+	s.logs, s.shows = run.Logs, run.Shows
 	for _, h := range hostsOf(run) {
 		s.hosts[h.Name] = true
 	}
@@ -54,7 +57,11 @@ func selectExcerpt(run *trace.Run, finding *trace.Finding) *selection {
 	s, citations := emptySelection(run), evidence(run, finding)
 	var anchors []int // steps
 	for _, c := range citations {
-		s.addMessage(c.Message)
+		if id := citedMessage(run, c); id != 0 {
+			s.addMessage(id)
+		} else if host := run.Steps[c.Step].Host; host != "" {
+			s.addHosts(host)
+		}
 		anchors = append(anchors, run.Step(c))
 	}
 	switch {
@@ -64,8 +71,10 @@ func selectExcerpt(run *trace.Run, finding *trace.Finding) *selection {
 		anchors = []int{len(run.Steps)}
 	}
 	for _, c := range citations {
-		s.addCauses(c.Message)
-		s.addEffects(c.Message)
+		if id := citedMessage(run, c); id != 0 {
+			s.addCauses(id)
+			s.addEffects(id)
+		}
 	}
 	for _, node := range run.Nodes[:min(len(run.Nodes), nodesMax)] {
 		s.addHosts(node)
@@ -76,7 +85,13 @@ func selectExcerpt(run *trace.Run, finding *trace.Finding) *selection {
 	})
 	s.addFaults(anchors)
 	s.addLogs(anchors)
+	s.addShows(anchors)
 	return s
+}
+
+// citedMessage returns the ID of a citation's message or of its step's, or 0.
+func citedMessage(run *trace.Run, c trace.Citation) int {
+	return cmp.Or(c.Message, run.Steps[run.Step(c)].Message)
 }
 
 // outward visits each of n items once, starting with those nearest to the anchors, until visit returns false. The items are in order
@@ -188,6 +203,43 @@ func (s *selection) addLogs(anchors []int) {
 	for _, i := range kept {
 		s.logs = append(s.logs, logs[i])
 	}
+}
+
+// addShows selects the values that the fields have at the selected steps, or only at the anchors if those are too many.
+func (s *selection) addShows(anchors []int) {
+	steps := slices.Concat(anchors, slices.Collect(maps.Keys(s.faults)))
+	for id := range s.messages {
+		steps = append(steps, s.run.Message(id).Sent, s.run.Message(id).Landed)
+	}
+	for _, log := range s.logs {
+		steps = append(steps, log.Step)
+	}
+	s.shows = s.showsAt(steps)
+	bytes := 0
+	for _, show := range s.shows {
+		bytes += lineBytes + min(len(show.Value), showMax)
+	}
+	if bytes > showBytesMax {
+		s.shows = s.showsAt(anchors)
+	}
+}
+
+// showsAt returns the shows of selected hosts that are the latest of their field after one of the steps, or at the end.
+func (s *selection) showsAt(steps []int) (shows []trace.Show) {
+	steps = slices.Sorted(slices.Values(steps))
+	replaced := map[[2]string]int{} // the step of a field's next show
+	for _, show := range slices.Backward(s.run.Shows) {
+		host := s.run.Steps[show.Step].Host
+		field := [2]string{host, show.Name}
+		until, isReplaced := replaced[field]
+		next, _ := slices.BinarySearch(steps, show.Step)
+		if s.hosts[host] && (!isReplaced || next < len(steps) && steps[next] < until) {
+			shows = append(shows, show)
+		}
+		replaced[field] = show.Step
+	}
+	slices.Reverse(shows)
+	return shows
 }
 
 // messagesByStep returns the selected messages in order of their steps.

@@ -1,4 +1,4 @@
-// Package record saves a run of Maelstrom nodes as a recording of format 2, which web/docs/users/recordings.md describes.
+// Package record saves a run of real code as a recording of format 2, which web/docs/users/recordings.md describes.
 package record
 
 import (
@@ -15,6 +15,7 @@ import (
 const (
 	typeMax     = 60
 	logMax      = 2000
+	showMax     = 1000
 	sentenceMax = 2000
 )
 
@@ -40,6 +41,9 @@ func mayFit(run *trace.Run) bool {
 	for _, log := range run.Logs {
 		bytes += len(`  log ""`) + min(len(log.Text), logMax)
 	}
+	for _, show := range run.Shows {
+		bytes += len(`  show "" ""`) + min(len(show.Value), showMax)
+	}
 	return len(run.Messages) <= recording.MessagesMax && len(hostsOf(run)) <= recording.HostsMax2 && bytes <= recording.BytesMax
 }
 
@@ -62,23 +66,32 @@ type converter struct {
 	ids    map[int]int  // the recording's ID of each of the run's messages that has been sent
 	cited  map[int]bool // by the run's IDs
 	states map[string]state
+
+	citedSteps map[int]int // the recording's index of each of the run's steps that is cited, or Pending until it is added
 }
 
 func convert(run *trace.Run, finding *trace.Finding, kept *selection) *recording.Recording {
-	c := &converter{selection: kept, ids: map[int]int{}, cited: map[int]bool{}, states: map[string]state{}}
+	c := &converter{selection: kept, ids: map[int]int{}, cited: map[int]bool{}, states: map[string]state{}, citedSteps: map[int]int{}}
 	name := cmp.Or(recording.Clip(run.Workload, typeMax), "workload")
-	c.Header = recording.Header{Test: name, Seed: run.Seed, Exact: run.Virtual, Checker: name}
+	c.Header = recording.Header{Test: cmp.Or(recording.Clip(run.Name, sentenceMax), name), Seed: run.Seed, Exact: run.Virtual, Checker: name}
 	c.Hosts = slices.DeleteFunc(hostsOf(run), func(h recording.Host) bool { return !kept.hosts[h.Name] })
 	for _, citation := range evidence(run, finding) {
 		c.cited[citation.Message] = true
+		if citation.Message == 0 {
+			c.citedSteps[citation.Step] = recording.Pending
+		}
 	}
 
 	sends := kept.messagesByStep()
-	logs := kept.logs
+	logs, shows := kept.logs, kept.shows
 	for i := range run.Steps {
 		var events []recording.Event
 		for ; len(logs) > 0 && logs[0].Step == i; logs = logs[1:] {
 			events = append(events, recording.Event{Kind: recording.Log, Text: recording.Clip(logs[0].Text, logMax)})
+		}
+		for ; len(shows) > 0 && shows[0].Step == i; shows = shows[1:] {
+			name, value := recording.Clip(shows[0].Name, typeMax), recording.Clip(shows[0].Value, showMax)
+			events = append(events, recording.Event{Kind: recording.Show, Name: name, Text: value})
 		}
 		for ; len(sends) > 0 && sends[0].Sent == i; sends = sends[1:] {
 			events = append(events, c.send(sends[0]))
@@ -106,6 +119,9 @@ func (c *converter) send(m *trace.Message) recording.Event {
 	}
 	e := recording.Event{Kind: recording.Send, ID: len(c.Messages) + 1, To: m.To, Role: role,
 		Name: cmp.Or(recording.Clip(m.Type, typeMax), "(no type)"), Text: detail(m.Body, limit)}
+	if m.Body == nil {
+		e.Text = recording.Clip(m.Detail, limit)
+	}
 	c.ids[m.ID] = e.ID
 	c.Messages = append(c.Messages, recording.Message{From: m.From, To: m.To, Name: e.Name}) // for the comments
 	return e
@@ -117,10 +133,19 @@ func (c *converter) addFinding(f *trace.Finding) {
 		e.Kind = recording.Abort
 	}
 	c.Steps = append(c.Steps, recording.Step{At: microseconds(c.run.End), Kind: recording.Test, Events: []recording.Event{e}})
-	c.Explanation = recording.Explanation{Title: recording.Clip(f.Kind, recording.TitleMax), Hint: recording.Clip(f.Hint, sentenceMax)}
+	c.Explanation = recording.Explanation{Title: recording.Clip(f.Kind, recording.TitleMax), Hint: recording.Clip(f.Hint, sentenceMax),
+		Rule: recording.Clip(f.Rule, sentenceMax), Symptom: recording.Clip(f.Symptom, sentenceMax)}
+	if recording.IsLessonName(f.Lesson) {
+		c.Explanation.Lesson = f.Lesson
+	}
 	for _, cited := range evidence(c.run, f) {
-		c.Explanation.Citations = append(c.Explanation.Citations,
-			recording.Citation{Message: c.ids[cited.Message], Landed: cited.Landed, Text: recording.Clip(cited.Text, sentenceMax)})
+		citation := recording.Citation{Message: c.ids[cited.Message], Landed: cited.Landed, Text: recording.Clip(cited.Text, sentenceMax)}
+		if cited.Message == 0 {
+			citation.Step = c.citedSteps[cited.Step]
+		}
+		if citation.Step != recording.Pending {
+			c.Explanation.Citations = append(c.Explanation.Citations, citation)
+		}
 	}
 }
 
@@ -130,8 +155,8 @@ func evidence(run *trace.Run, finding *trace.Finding) (citations []trace.Citatio
 		return nil
 	}
 	for _, c := range finding.Evidence {
-		if c.Message != 0 && c.Text != "" && len(citations) < recording.CitationsMax {
-			c.Landed = c.Landed && run.Message(c.Message).Fate != trace.InFlight
+		if (c.Message != 0 || c.Step != 0) && c.Text != "" && len(citations) < recording.CitationsMax {
+			c.Landed = c.Landed && c.Message != 0 && run.Message(c.Message).Fate != trace.InFlight
 			citations = append(citations, c)
 		}
 	}

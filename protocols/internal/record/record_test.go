@@ -43,6 +43,10 @@ func (b *builder) log(text string) {
 	b.Logs = append(b.Logs, trace.Log{Step: len(b.Steps) - 1, Text: text})
 }
 
+func (b *builder) show(name, value string) {
+	b.Shows = append(b.Shows, trace.Show{Step: len(b.Steps) - 1, Name: name, Value: value})
+}
+
 func (b *builder) fault(verb string, groups ...[]string) {
 	f := &recording.Fault{Verb: verb, Groups: groups}
 	b.step(trace.Step{Kind: recording.Inject, Host: f.Process(), Fault: f})
@@ -166,6 +170,86 @@ client c0
 	}
 }
 
+func TestFieldsLossesAndCitedStepsAreSaved(t *testing.T) {
+	b := newBuilder(2, 0)
+	b.Name, b.Workload, b.tick = "TestElection", "raft", time.Millisecond
+	b.wake("n0")
+	b.show("term", "1")
+	for _, fate := range []trace.Fate{trace.Dropped, trace.NodeDown} {
+		b.Messages = append(b.Messages, trace.Message{ID: len(b.Messages) + 1, From: "n0", To: "n1", Type: "RequestVote", Detail: "Term=1",
+			Sent: 2, Landed: len(b.Steps), Fate: fate})
+		b.step(trace.Step{Kind: recording.Lose, Message: len(b.Messages)})
+	}
+	b.fault("crash", []string{"n1"})
+	b.fault("restart", []string{"n1"})
+	b.wake("n1")
+	finding := &trace.Finding{Kind: "lost vote", Text: "n1 forgot", Rule: "Persist.", Lesson: "elections", Symptom: "It passed.",
+		Evidence: []trace.Citation{{Text: "Neither."}, {Step: 6, Text: "n1 restarts."}, {Step: 7, Text: "n1 does nothing."}}}
+	const want = `recording 2
+name "TestElection"
+seed 7
+mode exact
+checker "raft"
+server n0
+server n1
+0.000001s start n0
+0.000002s start n1
+0.001000s wake n0
+  show "term" "1"
+  send m1 n1 request "RequestVote" "Term=1"
+  send m2 n1 request "RequestVote" "Term=1"
+0.002000s lose m1 loss # RequestVote from n0
+0.003000s lose m2 down # RequestVote from n0
+0.004000s fault crash n1
+0.005000s fault restart n1
+0.006000s wake n1
+0.006001s test
+  fail "n1 forgot"
+  title "lost vote"
+  rule "Persist."
+  symptom "It passed."
+  lesson "elections"
+  cite step 0.005000s "n1 restarts."
+  cite step 0.006000s "n1 does nothing."
+0.006001s end checksum=`
+	if got := b.open(t, finding, false).String(); !strings.HasPrefix(got, want) {
+		t.Errorf("got\n%s", got)
+	}
+}
+
+func TestAnExcerptKeepsACitedStepAndTheFieldsAtEachMessage(t *testing.T) {
+	b := newBuilder(3, 1)
+	b.tick = time.Millisecond
+	var early int
+	for i := range recording.MessagesMax/2 + 1 {
+		b.wake("n1")
+		b.show("count", fmt.Sprint(i))
+		b.call("c0", "n0", fmt.Sprintf(`{"count":%d}`, i))
+		if i == 9000 {
+			early = len(b.Steps)
+			b.wake("n2")
+		}
+	}
+	b.wake("n2")
+	r := b.open(t, &trace.Finding{Evidence: []trace.Citation{{Step: early, Text: "Early."}, {Step: len(b.Steps) - 1, Text: "Late."}}}, true)
+	var shown string
+	shows := 0
+	for _, s := range r.Steps {
+		for _, e := range s.Events {
+			if e.Kind == recording.Show {
+				shown = "count=" + e.Text
+				shows++
+			} else if e.Kind == recording.Send && e.Text != shown {
+				t.Fatalf("%s is shown when %s is sent", shown, e.Text)
+			}
+		}
+	}
+	cited := r.Explanation.Citations
+	if len(cited) != 2 || r.Steps[cited[0].Step].At != microseconds(b.Steps[early].At) || shows > messagesMax {
+		t.Errorf("it has %d shows, and cites %+v", shows, cited)
+	}
+}
+
 func TestADetailIsShortAndHasNoNeedlessQuotes(t *testing.T) {
 	for body, want := range map[string]string{
 		`{"type":"cas","msg_id":3,"key":"a:b","from":1,"to":12345678901234567890}`: "key=a:b from=1 to=12345678901234567890",
@@ -194,8 +278,10 @@ func TestAnyTextOfANodeParses(t *testing.T) {
 	for range 200 {
 		b := newBuilder(1, 0)
 		b.log(text())
+		b.show(text(), text())
 		b.land(b.send("n0", text(), "{"+text(), 0), trace.Delivered)
-		b.open(t, &trace.Finding{Kind: text(), Text: text(), Hint: text(), Detail: text(), Evidence: []trace.Citation{{Message: 1, Text: text()}}}, false)
+		b.open(t, &trace.Finding{Kind: text(), Text: text(), Hint: text(), Detail: text(), Rule: text(), Symptom: text(), Lesson: text(),
+			Evidence: []trace.Citation{{Message: 1, Text: text()}}}, false)
 	}
 }
 
@@ -261,6 +347,15 @@ func TestARunBeyondAnyLimitBecomesAnExcerptWithItsCitation(t *testing.T) {
 			line := strings.Repeat("x", logMax)
 			for range recording.BytesMax / logMax {
 				b.log(line)
+			}
+		},
+		"shows": func(b *builder) {
+			value := strings.Repeat("x", showMax)
+			for range messagesMax / 2 {
+				b.call("c0", "n0", `{}`)
+				for _, name := range strings.Fields("a b c d e f g h") {
+					b.show(name, value)
+				}
 			}
 		},
 		"faults": func(b *builder) {

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"quorumlab/protocols/internal/recording"
+	"quorumlab/protocols/internal/trace"
 )
 
 // A state is what the recording has said about a host's process so far.
@@ -16,7 +17,7 @@ const (
 	down
 )
 
-// addStep adds a step of the run with its selected logs and sends, unless nothing of it is selected.
+// addStep adds a step of the run with its selected events, unless nothing of it is selected or cited.
 func (c *converter) addStep(index int, events []recording.Event) {
 	from := &c.run.Steps[index]
 	s := recording.Step{At: microseconds(from.At), Kind: from.Kind, Host: from.Host, Message: c.ids[from.Message]}
@@ -25,20 +26,35 @@ func (c *converter) addStep(index int, events []recording.Event) {
 	case recording.Start:
 		shown = c.hosts[s.Host] && c.states[s.Host] == unstarted
 	case recording.Lose:
-		s.Reason = recording.Partitioned
+		s.Reason = lossReason(c.run.Message(from.Message).Fate)
 	case recording.Inject:
 		s.Host, s.Fault = from.Fault.Process(), c.selectedFault(index)
 		shown = s.Fault != nil
 	}
+	_, cited := c.citedSteps[index]
+	before := len(c.Steps)
 	if shown && s.RunsCode() {
 		s.Events = events
-	} else if len(events) > 0 && c.states[s.Host] != down {
+	} else if (len(events) > 0 || cited && !shown && c.hosts[s.Host]) && c.states[s.Host] != down {
 		// This is a timer, or a step whose cause is left out.
 		c.add(recording.Step{At: s.At, Kind: recording.Wake, Host: s.Host, Events: events})
 	}
 	if shown {
 		c.add(s)
 	}
+	if cited && len(c.Steps) > before {
+		c.citedSteps[index] = len(c.Steps) - 1
+	}
+}
+
+func lossReason(fate trace.Fate) recording.Reason {
+	switch fate {
+	case trace.Dropped:
+		return recording.RandomLoss
+	case trace.NodeDown:
+		return recording.MachineDown
+	}
+	return recording.Partitioned
 }
 
 // add appends a step, after a start if its host has had none.

@@ -21,7 +21,8 @@ func citedSample(t *testing.T) string {
 
 func TestAnExplanationSurvivesPrintingAndIsInTheChecksum(t *testing.T) {
 	text := mustParse(t, citedSample(t)).String()
-	want := Explanation{"lost value", "Retry.", []Citation{{3, false, "n0 acknowledges 5."}, {2, false, "n0 forwards 5."}, {2, true, "The copy is lost."}}}
+	want := Explanation{Title: "lost value", Hint: "Retry.", Citations: []Citation{
+		{Message: 3, Text: "n0 acknowledges 5."}, {Message: 2, Text: "n0 forwards 5."}, {Message: 2, Landed: true, Text: "The copy is lost."}}}
 	if r := mustParse(t, text); !reflect.DeepEqual(r.Explanation, want) || r.ExcerptOf != 3 || r.Check().Title != "lost value" {
 		t.Errorf("it was read as:\n%s", r)
 	}
@@ -49,6 +50,10 @@ func TestAnImpossibleLineOfFormat2IsNamed(t *testing.T) {
 		{"lost value", strings.Repeat("x", TitleMax+1), "limit of 80 bytes", 0},
 		{"m3 sent", "m4 sent", "no earlier line introduces m4", 0},
 		{"m3 sent", "m3 landed", "has not landed", 0},
+		{"m3 sent", "step 5ms", "no step has the time 0.005000s", 0},
+		{"m3 sent", "step", "n0 acknowledges", 0},
+		{`hint "Retry."`, `lesson "../admin"`, "a lesson's name", 0},
+		{`hint "Retry."`, `rule ""`, "the rule is empty", 0},
 		{"m3 sent", "m3 got", "sent or landed", 0},
 		{`"n0 forwards 5."`, `""`, "sentence is empty", 0},
 		{"cite m3", strings.Repeat("cite m1 sent x\n", CitationsMax) + "cite m3", "at most 10 citations", CitationsMax},

@@ -113,7 +113,7 @@ func (p *parser) statement() {
 		p.header++
 	case first == "excerpt" && p.version == 2:
 		p.excerptLine()
-	case (first == "title" || first == "hint" || first == Cite) && p.version == 2:
+	case p.version == 2 && (first == Cite || p.Explanation.part(first) != nil):
 		p.explanationLine()
 	case first == "server" || first == "client":
 		h := Host{Client: p.next("server or client") == "client", Name: p.next("a host name")}

@@ -99,7 +99,7 @@ func (r *Recording) print(comments bool) []byte {
 			b = s.Events[j].Append(b)
 		}
 	}
-	return AppendEnd(r.Explanation.append(b), r.End)
+	return AppendEnd(r.appendExplanation(b), r.End)
 }
 
 func (r *Recording) comment(s *Step) string {
