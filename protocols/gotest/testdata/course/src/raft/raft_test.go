@@ -28,7 +28,7 @@ func TestElectionA(t *testing.T) {
 func TestAgreementB(t *testing.T) {
 	c := newCluster(t, 5, 0)
 	defer c.close()
-	for round := 0; round < 4; round++ {
+	for round := 0; round < 5; round++ {
 		// A common prefix, then a long tail that only a minority has.
 		old, _ := c.leader()
 		c.propose(old, 7)
