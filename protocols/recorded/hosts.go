@@ -1,6 +1,7 @@
 package recorded
 
 import (
+	"slices"
 	"sort"
 	"unicode/utf8"
 
@@ -12,10 +13,12 @@ import (
 type host struct {
 	canon.Const
 	recording.Host
-	id      engine.NodeID
-	tier    int
-	fields  []*field // in order of appearance
-	crashes times
+	id     engine.NodeID
+	tier   int
+	fields []*field // in order of appearance
+	isRaft bool     // it is in a raftGroup
+
+	crashes, restarts times
 }
 
 // A field has the values that a host showed under one name.
@@ -59,8 +62,11 @@ func (r *replay) addFields() {
 	for i := range r.Steps {
 		s := &r.Steps[i]
 		h := r.byName[s.Host]
-		if verb(s) == "crash" {
+		switch verb(s) {
+		case "crash":
 			h.crashes = append(h.crashes, s.At)
+		case "restart":
+			h.restarts = append(h.restarts, s.At)
 		}
 		for _, e := range s.Events {
 			if e.Kind != recording.Show {
@@ -75,6 +81,14 @@ func (r *replay) addFields() {
 			f.since, f.values, f.chars = append(f.since, s.At), append(f.values, value), max(f.chars, utf8.RuneCountInString(value))
 		}
 	}
+}
+
+// field returns the field with a name, or nil.
+func (h *host) field(name string) *field {
+	if i := slices.IndexFunc(h.fields, func(f *field) bool { return f.name == name }); i >= 0 {
+		return h.fields[i]
+	}
+	return nil
 }
 
 // value returns what a field shows at a time. A crash clears it.
@@ -106,6 +120,9 @@ type node struct {
 func (n *node) Step(in engine.Input, _ *engine.Out) { n.now = in.Now }
 
 func (n *node) View(v *engine.View) {
+	if n.host.isRaft {
+		n.host.raftState(n.now).view(v)
+	}
 	if v.Brief() {
 		return
 	}

@@ -13,8 +13,8 @@ import (
 // notesMax is how many bytes of narration an event can have, less room to say that there is more.
 const notesMax = 63 << 10
 
-// notes narrates a cue: one line for what began it, then one for each log, field and operation. Sentences that end with recorded text
-// have no period.
+// notes narrates a cue: one line for what began it, then one for each log, field and operation. The test's own step lists the state
+// of Raft servers. Sentences that end with recorded text have no period.
 func (r *replay) notes(cue int) (b []byte) {
 	step := r.steps[cue]
 	s, headline := &r.Steps[step], recording.Clip(r.headline(step, engine.Plain), notesMax)
@@ -28,8 +28,14 @@ func (r *replay) notes(cue int) (b []byte) {
 		b = append(b, engine.AsideMark)
 	}
 	b = append(b, headline+"\n"...)
+	var lines []string
 	for i := range s.Events {
-		line := r.eventText(s, &s.Events[i])
+		lines = append(lines, r.eventText(s, &s.Events[i]))
+	}
+	if s.Kind == recording.Test {
+		lines = append(lines, r.raftNotes(s.At)...)
+	}
+	for _, line := range lines {
 		if len(b)+len(line) > notesMax {
 			return append(b, say.Sprintf("The rest of this step is too long to show; see line %d of the recording.\n", s.Line)...)
 		}

@@ -1,4 +1,5 @@
-// Package recorded plays a recording of real code, as simtest or `quorumlab test` writes it. web/docs/users/recordings.md describes the format.
+// Package recorded plays a recording of real code, as simtest, `quorumlab test` or `quorumlab gotest` writes it.
+// web/docs/users/recordings.md describes the format.
 //
 // Each recording becomes a protocol with a fixed run: its steps are the events of a [sim.Tape], and its verdict is the one that the
 // test reported. No code runs, so nothing can be added to the run.
@@ -43,6 +44,7 @@ type replay struct {
 	hosts  []*host // servers, then clients
 	byName map[string]*host
 	links  []link
+	groups []raftGroup
 
 	events []sim.EventID // the first event of each step
 	steps  []int         // the step of each cue
@@ -60,10 +62,11 @@ func open(text string) (*engine.Protocol, error) {
 	r.addHosts()
 	r.addFields()
 	r.addLinks()
+	r.addRaftGroups()
 	tape := r.tape()
 	info := r.summary()
 	info.Open, info.Source, info.Tape = open, text, tape
-	return &engine.Protocol{
+	p := &engine.Protocol{
 		Name:     Module,
 		Title:    cmp.Or(brief(r.Test), "Recording"),
 		About:    say.Sprintf("A recording of real code on a simulated network, with seed %d.", r.Seed),
@@ -78,5 +81,9 @@ func open(text string) (*engine.Protocol, error) {
 		Stage:    r.stage,
 		Answer:   r.answer(info),
 		Recorded: info,
-	}, nil
+	}
+	if len(r.groups) > 0 {
+		p.Epoch, p.Statuses = termField, raftStatuses()
+	}
+	return p, nil
 }

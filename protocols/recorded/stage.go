@@ -1,6 +1,9 @@
 package recorded
 
-import "quorumlab/protocols/engine"
+import (
+	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/replog"
+)
 
 const (
 	cardFieldsMax = 6 // the inspector has all of them
@@ -54,6 +57,12 @@ func (r *replay) stage(s *engine.Scene) {
 			card.Fact(f.name, "%", value)
 			card.Facts().Chars = max(card.Facts().Chars, min(f.chars, cardCharsMax))
 		}
+	}
+	for _, g := range r.groups {
+		r.drawLogs(s, g)
+	}
+	if len(r.groups) > 0 {
+		replog.Raft().Legend(s)
 	}
 	for _, l := range r.links {
 		drawn := s.Link(engine.At(l.from.id), engine.At(l.to.id), engine.DataLink, "")

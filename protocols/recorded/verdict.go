@@ -152,12 +152,20 @@ func (r *replay) answer(info *engine.Recorded) func(*engine.Answer) {
 	}
 }
 
-// paragraphs returns the verdict's text. After a checker's sentence come its hint and the size of an excerpt, each on its own line.
+// paragraphs returns the verdict's text. After a checker's sentence come the other parts of its explanation and the size of an
+// excerpt, each on its own line. The player finds the labels and the lesson's address: see web/src/features/recording/advice.ts.
 func (r *replay) paragraphs(text string) string {
 	if r.Checker == "" {
 		return text
 	}
-	text = joined(r.sentence(text), "\n", engine.Plain(r.Explanation.Hint))
+	x, beforeHint := &r.Explanation, "\n"
+	if x.Rule != "" {
+		beforeHint = "\nWhat to change: "
+	}
+	text = joined(r.sentence(text), beforeHint, engine.Plain(x.Hint))
+	text = joined(text, "\nRule: ", engine.Plain(x.Rule))
+	text = joined(text, "\n", engine.Plain(x.Symptom))
+	text = joined(text, "\nLesson: run `quorumlab serve`, then open http://localhost:8080/lessons/", x.Lesson)
 	if r.ExcerptOf > 0 {
 		text += say.Sprintf("\nThis is an excerpt, with %d of the run's %s.", len(r.Messages), say.Count(r.ExcerptOf, "message", "messages"))
 	}

@@ -51,16 +51,23 @@ func (r *replay) why() (reasons []engine.Reason) {
 	return reasons
 }
 
-// citations pins each reason to the sender and the receiver of its message, or to the host of its step.
+// citations pins each reason to the sender and the receiver of its message, or to the host of its step. It marks the one at which the
+// recording opens.
 func (r *replay) citations() (reasons []engine.Reason) {
 	for _, c := range r.Explanation.Citations {
 		reason := r.reason(r.CitedStep(c), engine.Plain(c.Text))
-		reason.Moment.Name = recording.Cite
 		if c.Message != 0 {
 			m := &r.Messages[c.Message-1]
 			reason.Pins = slices.Compact([]engine.End{engine.At(r.id(m.From)), engine.At(r.id(m.To))})
 		}
 		reasons = append(reasons, reason)
+	}
+	if len(reasons) > 0 {
+		opening := 0
+		if r.Checker == raftChecker { // it ends the run at the first wrong step, and cites that last
+			opening = len(reasons) - 1
+		}
+		reasons[opening].Moment.Name = recording.Cite
 	}
 	return reasons
 }

@@ -16,15 +16,18 @@ const RecordingMax = recording.BytesMax
 // IsRecording reports whether a text is meant as a recording. It then has no cluster line, and no other lines of a scenario.
 func IsRecording(text string) bool { return recording.Is(text) }
 
-// RecordedEvidence returns the moment at which a recording opens: the first message that its failure cites, or else the failure itself.
+// RecordedEvidence returns the moment at which a recording opens: one that its failure cites, or else the failure itself.
 // It has not happened if the protocol plays no recording, or if no event shows a failure.
 func RecordedEvidence(p *engine.Protocol) (at engine.Moment, cited bool) {
 	if p.Recorded == nil {
 		return engine.Moment{}, false
 	}
-	a := engine.AnswerOf(p, &engine.Snapshot{})
-	if a != nil && len(a.Why) > 0 && a.Why[0].Moment.Name == recording.Cite {
-		return a.Why[0].Moment, true
+	if a := engine.AnswerOf(p, &engine.Snapshot{}); a != nil {
+		for _, reason := range a.Why {
+			if reason.Moment.Name == recording.Cite {
+				return reason.Moment, true
+			}
+		}
 	}
 	return p.Recorded.Result, false
 }

@@ -50,7 +50,7 @@ type Citation struct {
 	Text    string // one sentence, not empty
 }
 
-// Cite is the keyword of a citation. It also names the moment of one among a player's reasons.
+// Cite is the keyword of a citation. Among a player's reasons, it names the moment of the citation at which the recording opens.
 const Cite = "cite"
 
 // CitedStep returns the index of the step that a citation points at.

@@ -48,9 +48,7 @@ func (e *Engine) Stage(s *engine.Scene) {
 	}
 	s.Thumbnail = []engine.End{card.End}
 
-	s.Legend(engine.Sample(engine.Committed), c.Committed)
-	s.Legend(engine.Sample(engine.Unmarked), "not known here to be "+c.Committed)
-	s.Legend(engine.BarSample, c.Bar)
+	c.Legend(s)
 	if e.Heartbeat(s.Params) > 0 {
 		s.Legend(engine.TimerSample, "election timer")
 	}

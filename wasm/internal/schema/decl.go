@@ -173,7 +173,7 @@ type Recording struct {
 	Detail  string       `json:"detail,omitempty"` // further lines of the failure, such as a stack trace
 	Event   *int64       `json:"event,omitempty"`  // the event that shows the failure, if one does
 	T       *engine.Time `json:"t,omitempty"`
-	// Cited says that the outcome's steps are messages that the failure cites, and that Event is the first of them. Each step is pinned
-	// to the sender and the receiver of its message.
+	// Cited says that the outcome's steps are those that the failure cites, and that Event is one of them. Each step is pinned to the
+	// sender and the receiver of its message, or to its host if it has no message.
 	Cited bool `json:"cited,omitempty"`
 }

@@ -3,6 +3,7 @@ package browsertest
 import (
 	_ "embed"
 	"html"
+	"os"
 	"os/exec"
 	"strings"
 	"testing"
@@ -33,16 +34,52 @@ func (p *tab) dropFile(content string) {
 		$('.ql-drawer:has(textarea)').dispatchEvent(new DragEvent('drop', {dataTransfer}))`)
 }
 
-func TestARecordingsFileOpensAtTheFailureAndIsReadOnly(t *testing.T) {
-	t.Parallel()
+// openFailure saves a failed recording as one file, and opens that in a laptop's window.
+func openFailure(t *testing.T, recording string) *tab {
+	t.Helper()
 	run := exec.Command(program, "run", "-", "--format", "html")
-	run.Stdin = strings.NewReader(doubleCharge)
+	run.Stdin = strings.NewReader(recording)
 	page, err := run.Output()
 	if run.ProcessState.ExitCode() != 1 {
 		t.Fatalf("got %v, want exit status 1 for a failing run", err)
 	}
 	p := openFromDisk(t, string(page), sight{width: 1366, height: 768, theme: "light"})
 	p.alive()
+	return p
+}
+
+func TestARaftRecordingShowsItsLogsAndExplanationOnTheFirstScreen(t *testing.T) {
+	t.Parallel()
+	recording, err := os.ReadFile("../../../protocols/recorded/testdata/raft.txt")
+	if err != nil {
+		t.Fatal(err)
+	}
+	const (
+		logs       = `$('.server-logs svg')?.textContent`
+		lessonLink = `$('.advice a')?.href`
+	)
+	p := openFailure(t, string(recording))
+	p.until("it opens at the wrong step", `lab.figure.shown().t === 6040000 && $('.citations [aria-current]')?.textContent === '5'`)
+	p.until("the logs show the leader and the crashed server", `/leader t4.*crashed t3/.test(`+logs+`)`)
+	p.must("all of it is on the first screen", `['.answer', '.steps', '.st figure', '.server-logs'].map(s => $(s).getBoundingClientRect())
+		.every(r => r.height > 0 && r.top >= 0 && r.bottom <= $('.ql-transport').getBoundingClientRect().top)`)
+	p.must("it says how to reach the lesson",
+		`$('.advice code').textContent === 'quorumlab serve' && `+lessonLink+` === 'http://localhost:8080/lessons/elections'`)
+	passesAxe(t, p)
+	p.click(`$$('.steps li button')[1]`)
+	p.until("the logs follow a cited step", `/crashed t2.*leader t3/.test(`+logs+`) && $('.citations [aria-current]')?.textContent === '2'`)
+
+	p = figure(t, "/play/mutex/contention", phone)
+	p.run(`await lab.figure.opener.reopen(` + text(string(recording)) + `)`)
+	p.until("a site links to its own lesson", lessonLink+` === location.origin + '/lessons/elections' && !$('.advice code')`)
+	p.until("the logs fit a phone", `/leader t4/.test(`+logs+`) && document.documentElement.scrollWidth <= innerWidth`)
+	p.run(`await lab.figure.opener.reopen('cluster mutex')`)
+	p.until("a scenario has none", `!$('.server-logs')`)
+}
+
+func TestARecordingsFileOpensAtTheFailureAndIsReadOnly(t *testing.T) {
+	t.Parallel()
+	p := openFailure(t, doubleCharge)
 	p.until("it is at the failure", atRecordedFailure)
 	p.must("the verdict and the diagram are on the first screen", `['.answer', '.st figure'].map(s => $(s).getBoundingClientRect())
 		.every(r => r.height > 0 && r.top >= 0 && r.bottom <= $('.ql-transport').getBoundingClientRect().top)`)

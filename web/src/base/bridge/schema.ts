@@ -1937,8 +1937,8 @@ export interface Recording {
   event?: number;
   t?: number;
   /**
-   * Cited says that the outcome's steps are messages that the failure cites, and that Event is the first of them. Each step is pinned
-   * to the sender and the receiver of its message.
+   * Cited says that the outcome's steps are those that the failure cites, and that Event is one of them. Each step is pinned to the
+   * sender and the receiver of its message, or to its host if it has no message.
    */
   cited?: boolean;
 }

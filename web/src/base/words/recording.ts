@@ -4,6 +4,7 @@ export enum Words {
   details = "Details of the run",
   events = "Events",
   hosts = "Hosts",
+  serverLogs = "The servers’ terms, roles and logs",
   stack = "Full error",
   search = "Search messages and logs",
   show = "Events to show",
@@ -36,6 +37,7 @@ export enum Words {
 }
 
 export const allHosts = (hosts: number): string => `Show all ${hosts} hosts`;
+export const readLesson = (name: string): string => `Read “${name.replaceAll("-", " ")}”`;
 export const from = (host: string): string => `from ${host}`;
 export const to = (host: string): string => `to ${host}`;
 export const firstSent = (peer: string, time: string): string => `${peer}, TCP retransmission, first sent at ${time}`;

@@ -14,7 +14,10 @@ const radius = 9;
 
 export const citationsOf = ({ decl, story }: View): readonly OutcomeStep[] => (decl.recording?.cited && story?.outcome?.steps) || [];
 
-/** A step's pins are its message's sender and receiver. If its event sends several messages to that receiver, they all count. */
+/**
+ * A step's pins are its message's sender and receiver, or one host if it has no message. If its event sends several messages to that
+ * receiver, they all count.
+ */
 export function cites({ event, t, pins }: OutcomeStep, a: Arrow): boolean {
   const [from, to = from] = pins;
   return a.from === from && a.to === to && (a.sent === event || a.lands === t);

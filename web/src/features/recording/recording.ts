@@ -11,9 +11,11 @@ import type { SpaceTime } from "../../figure/spacetime";
 import type { Hands, Part, View } from "../../model/view/view";
 import { Words } from "../../base/words/recording";
 import * as Say from "../../base/words/recording";
+import { Advice } from "./advice";
 import { citationsOf } from "./citations";
 import { Details } from "./details";
 import { EventList } from "./event-list";
+import { logCards, Logs } from "./logs";
 import { MessageLabels } from "./message-labels";
 import { allRows, citedRows, rowHeight, shortened } from "./rows";
 import { windowAt, windowOfCitation } from "./window";
@@ -41,6 +43,7 @@ class RecordingFigure implements Part {
     h("button", { type: "button", class: "ql-b", click: () => this.host.scenario() }, Words.showText));
   readonly #moreRows = h("button", { type: "button", class: "ql-b quiet tiny more-rows", click: () => this.#toggleRows() });
   readonly #labels = new MessageLabels();
+  readonly #logs = new Logs();
   #view: View | undefined;
   /** Whether hosts that no citation names have rows too. */
   #showsAll = false;
@@ -67,7 +70,7 @@ class RecordingFigure implements Part {
     this.#chooseRows(view);
     const failure = view.decl.recording?.event;
     this.#toFailure.hidden = !failure;
-    if (this.element.isConnected) this.#details.update(view);
+    if (this.element.isConnected) for (const part of [this.#logs, this.#details]) part.update(view);
     if (this.#framed === view.session || !this.host.element.clientWidth) return;
     this.#framed = view.session;
     this.#frame(view, view.k);
@@ -92,7 +95,10 @@ class RecordingFigure implements Part {
     styles.on(element);
     element.classList.toggle("cited", citations.length > 0);
     const length = citations.reduce((sum, step) => sum + step.text.length + citationOverhead, text.length);
-    element.classList.toggle("wordy", citations.length > 0 && length >= longExplanation);
+    const withLogs = logCards(view).length > 0;
+    element.classList.toggle("with-logs", withLogs);
+    // A verdict on logs also has a rule and a lesson, in paragraphs of their own.
+    element.classList.toggle("wordy", citations.length > 0 && (withLogs || length >= longExplanation));
   }
 
   #chooseRows(view: View): void {
@@ -100,7 +106,7 @@ class RecordingFigure implements Part {
     const selected = view.lit === undefined ? "" : (view.run.event(view.lit)?.n ?? "");
     const needsAll = all.includes(selected) && !cited.includes(selected), rows = this.#showsAll || needsAll ? all : cited;
     this.diagram.rows = new Map(rows.map((id) => [id, shortened(id, view.narrow ? 11 : 26)]));
-    if (this.#leave) this.diagram.line = rowHeight(rows.length, citations.length > 0);
+    if (this.#leave) this.diagram.line = rowHeight(rows.length, citations.length > 0, logCards(view).length > 0);
     this.#moreRows.hidden = needsAll || cited.length === all.length;
     setText(this.#moreRows, this.#showsAll ? Words.citedHosts : Say.allHosts(all.length));
   }
@@ -118,7 +124,7 @@ class RecordingFigure implements Part {
     // A compact figure, or one with listed parts, has no diagram and keeps its stage.
     const placeholder = document.createComment("");
     if (figure.contains(this.diagram.element)) {
-      this.diagram.element.after(this.element);
+      this.diagram.element.after(this.#logs.element, this.element);
       stage.replaceWith(placeholder);
       this.#details.hosts.append(stage);
     }
@@ -127,11 +133,12 @@ class RecordingFigure implements Part {
       figure.querySelector(".side")?.append(this.#help);
     }
     return () => {
-      figure.classList.remove("recorded", "cited", "wordy");
+      figure.classList.remove("recorded", "cited", "wordy", "with-logs");
       this.#moreRows.remove();
       if (plain) figure.classList.add("plain");
       placeholder.replaceWith(stage);
       this.element.remove();
+      this.#logs.element.remove();
       this.#help.remove();
       [this.diagram.line, this.#leave] = [line, undefined];
     };
@@ -170,7 +177,9 @@ class RecordingFigure implements Part {
   }
 }
 
-/** Adds what a recording needs to a figure's parts, unless it is there already. It comes first, because the others draw into its layout. */
+/** Adds what a recording needs to a figure's parts, unless it is there already. The figure comes first, because the others draw into its layout. */
 export function join(host: RecordingHost, { parts, core: { cluster, spacetime: diagram } }: Opening): void {
-  if (!parts.some((p) => p instanceof RecordingFigure)) parts.unshift(new RecordingFigure(host, cluster, diagram));
+  if (parts.some((p) => p instanceof RecordingFigure)) return;
+  parts.unshift(new RecordingFigure(host, cluster, diagram));
+  parts.push(new Advice(host.element));
 }

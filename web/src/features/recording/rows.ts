@@ -19,9 +19,9 @@ export function citedRows(view: View, citations: readonly OutcomeStep[]): string
   return allRows(view).filter((id) => shown.has(id));
 }
 
-/** In px. Rows that explain a failure take more of the window, and get tighter so that none has to be scrolled to. */
-export function rowHeight(rows: number, cited: boolean): number {
-  const [share, least] = cited ? [0.4, 20] : [0.3, 30];
+/** In px. Rows that explain a failure take more of the window, and get tighter so that none has to be scrolled to. They leave room for logs. */
+export function rowHeight(rows: number, cited: boolean, withLogs: boolean): number {
+  const [share, least] = withLogs ? [0.22, 24] : cited ? [0.4, 20] : [0.3, 30];
   return Math.round(Math.max(least, Math.min(64, (share * innerHeight) / rows)));
 }
 

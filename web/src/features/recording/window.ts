@@ -51,7 +51,7 @@ export function windowOfCitation({ run }: View, citations: readonly OutcomeStep[
     const { t } = step, a = run.arrows(t - 1, t).find((a) => cites(step, a));
     return { t, start: Math.max(a?.leaves ?? t, t - reach), end: Math.min(a?.lands ?? t, t + reach) };
   });
-  const flight = Math.max(...spans.map((s) => s.end - s.start));
+  const flight = Math.max(...spans.map((s) => s.end - s.start)) || run.usualFlight;
   const extent = (some: typeof spans): [number, number] => [Math.min(...some.map((s) => s.start)), Math.max(...some.map((s) => s.end))];
   const legible = (some: typeof spans): boolean => {
     const [start, end] = extent(some), gap = Math.min(...some.slice(1).map((s, i) => Math.abs(s.t - (some[i]?.t ?? 0))));

@@ -3,6 +3,7 @@
 import { saved } from "./saved";
 
 export const site = saved.player ? new URL(saved.player).origin : location.href;
+export const hasSite = Boolean(saved.player);
 export const abroad = true;
 /** Selects the replacement for engine/other-site.ts. */
 export const crossOrigin = true;

@@ -1,0 +1,34 @@
+// Formats the labeled paragraphs of a recording's verdict, which the engine writes as the plain text that `quorumlab run` prints.
+
+import { fill, h } from "../../base/dom/dom";
+import { hasSite, site } from "../../base/dom/site";
+import * as Say from "../../base/words/recording";
+import type { Part, View } from "../../model/view/view";
+
+const labeled = /^(What to change:|Rule:|Lesson:) (.*)$/su;
+const lesson = /^(.*)`(.*)`(.*)(http:\/\/localhost:8080(\/lessons\/([a-z0-9-]+)))$/;
+
+const link = (href: string, text: string): HTMLElement => h("a", { href, target: "_blank", rel: "noopener" }, text);
+
+/** Links to the lesson on this site. Without a site, it keeps the instructions for starting one. */
+function withLesson(text: string): (Node | string)[] {
+  const [, before = "", command = "", after = "", address = "", path = "", name] = lesson.exec(text) ?? [];
+  if (!name) return [text];
+  return hasSite ? [link(site + path, Say.readLesson(name))] : [before, h("code", {}, command), after, link(address, address)];
+}
+
+/** It must come after the end card among a figure's parts. */
+export class Advice implements Part {
+  /** element: the figure. */
+  constructor(readonly element: HTMLElement) {}
+
+  update(view: View): void {
+    if (!view.decl.recording || !view.card) return;
+    for (const p of this.element.querySelectorAll<HTMLElement>(".end-card > .answer > h2 ~ p:not(.advice)")) {
+      const [, label, text = ""] = labeled.exec(p.textContent) ?? [];
+      if (!label) continue;
+      p.classList.add("advice");
+      fill(p, h("b", {}, label), " ", ...withLesson(text));
+    }
+  }
+}
