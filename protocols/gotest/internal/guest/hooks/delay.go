@@ -1,0 +1,94 @@
+package hooks
+
+import (
+	"time"
+
+	"quorumlab/protocols/gotest/internal/guest/event"
+	"quorumlab/protocols/gotest/internal/guest/kernel"
+)
+
+// Virtual time stands still while code runs. These delays put back what the tests and the students' bugs depend on.
+const (
+	// With no latency, a clerk's loop would stop the clock.
+	latencyMin = 100 * time.Microsecond
+	latencyMax = time.Millisecond
+
+	// A Raft gets slower as the log that it saves grows. That bounds the work of clients that write as fast as it commits.
+	latencyPerCommand = 10 * time.Microsecond
+	saveLatencyMax    = 6 * time.Millisecond
+
+	// Without preemption, a goroutine would never lose the race for a mutex or a channel.
+	lockOdds     = 32
+	lockDelayMax = 200 * time.Microsecond
+	stallOdds    = 16
+	stallMax     = 20 * time.Millisecond
+)
+
+// stalls is set for even seeds.
+var stalls bool
+
+func upTo(d time.Duration) time.Duration { return time.Duration(kernel.Delays.Below(int64(d))) }
+
+// travel takes as long as a message.
+func (e *end) travel() {
+	latency := latencyMin + upTo(latencyMax-latencyMin)
+	if e.from != nil {
+		latency += min(time.Duration(e.from.group.commands)*latencyPerCommand, saveLatencyMax)
+	}
+	time.Sleep(latency)
+}
+
+// Locking comes before a goroutine locks the server's mutex.
+func (s *server) Locking() {
+	if kernel.Delays.Below(lockOdds) == 0 {
+		time.Sleep(upTo(lockDelayMax))
+	}
+}
+
+// Stall comes before a Raft sends on a channel.
+func Stall() {
+	if stalls && kernel.Delays.Below(stallOdds) == 0 {
+		time.Sleep(upTo(stallMax))
+	}
+}
+
+const (
+	// A loop is busy if its turns take less than this on average, for as many turns as its caller allows.
+	busyTurn  = 100 * time.Microsecond
+	loopRound = 100 // turns between looks at the clock
+	busySleep = 2 * time.Millisecond
+)
+
+// busyLoops has the places of the loops that were found busy.
+var busyLoops = map[string]bool{}
+
+// A Loop is one execution of a for statement. One that never waits would stop the clock, though it may pass in real time. It is
+// reported, and made to sleep from then on.
+type Loop struct {
+	turns int
+	since time.Duration
+	busy  bool
+}
+
+// Turn begins the loop's body.
+func (l *Loop) Turn(place string, turnsMax int) {
+	if l.turns++; l.busy || l.turns%loopRound == 0 {
+		l.look(place, turnsMax)
+	}
+}
+
+func (l *Loop) look(place string, turnsMax int) {
+	fast := now()-l.since < time.Duration(l.turns)*busyTurn
+	switch {
+	case !fast:
+		l.turns, l.since = 0, now()
+	case l.busy && l.turns > 2:
+		time.Sleep(busySleep)
+		l.turns, l.since = 0, now()
+	case busyLoops[place]:
+		l.busy = true
+	case l.turns >= turnsMax:
+		busyLoops[place] = true
+		emit(&event.Event{Kind: event.Spun, Host: running().id(), Text: place})
+	}
+}

@@ -1,0 +1,40 @@
+package inspect
+
+import "quorumlab/protocols/gotest/internal/guest/event"
+
+// The names of a Raft's fields.
+var (
+	termNames   = names(`\.(current|curr?|now)term(id)?$`, `^\.(my)?term(id)?$`, `\.term(id)?$`)
+	voteNames   = names(`\.voted?(for|to)(id)?$`, `\.(voted?(id|peer|candidate)?|\w*votedfor)$`)
+	logNames    = names(`\.(logs?|logentr(y|ies))$`, `\.entr(y|ies)$`, `log|entr`)
+	commitNames = names(`\.commit(t?ed)?(index|idx)$`, `\.(last)?commit(t?ed)?(log)?(index|idx|id)?$`)
+	roleNames   = names(`\.(current|curr?|server|raft|node|peer)?(role|state|status|identity)$`)
+	matchNames  = names(`\.match(ed)?(index|idx)?(es|s)?$`)
+
+	// The index at which a log was compacted.
+	baseNames = names(`^\.\w*includ\w*(index|idx)$`, `includ\w*(index|idx)$`, `snap[\w.]*(index|idx)$`,
+		`\.(log)?(base|first|start|head|zero|offset)(log)?(index|idx)$`, `\.(log|index)?(base|offset|start|index0)$`)
+)
+
+// The names of the fields of entries and RPCs.
+var (
+	entryTermNames  = names(`^\.term$`, `^\.\w*term\w*$`, `term$`)
+	entryIndexNames = names(`^\.(log|entry|command)?(index|idx)$`)
+
+	rpcTermNames = names(`\.term(id)?$`, `\.(current|curr?|leaders?|candidates?|followers?|reply|my)term$`)
+	prevNames    = names(`\.pre\w*(index|idx)$`)
+	successNames = names(`grant`, `succe`, `\.(ok|accept(ed)?|voted?|agree)$`)
+	preVoteNames = names(`pre`)
+)
+
+// PartOf returns the part of Raft's state that a field with some name probably is.
+func PartOf(name string) (part event.Part, ok bool) {
+	patterns := []pattern{event.TermPart: termNames, event.VotePart: voteNames, event.LogPart: logNames[:2], event.CommitPart: commitNames,
+		event.RolePart: roleNames, event.MatchPart: matchNames}
+	for part, p := range patterns {
+		if p.matches("." + plain(name)) {
+			return event.Part(part), true
+		}
+	}
+	return 0, false
+}
