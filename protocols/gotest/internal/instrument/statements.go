@@ -1,0 +1,111 @@
+package instrument
+
+import (
+	"go/ast"
+	"go/token"
+	"slices"
+
+	"quorumlab/protocols/gotest/internal/guest/inspect"
+)
+
+// How many turns without a wait make a loop busy. One that counts is expected to end.
+const (
+	pollingTurnsMax  = 20_000
+	countingTurnsMax = 2_000_000
+)
+
+// hookStatements hooks a function's loops and locks, and in package raft also its sends and its assignments to Raft's state.
+func (f *File) hookStatements(fn *ast.FuncDecl) {
+	var lists [][]ast.Stmt
+	jumpsTo := map[string]bool{}
+	for node := range ast.Preorder(fn.Body) {
+		switch n := node.(type) {
+		case *ast.BlockStmt:
+			lists = append(lists, n.List)
+		case *ast.CaseClause:
+			lists = append(lists, n.Body)
+		case *ast.CommClause:
+			lists = append(lists, n.Body)
+		case *ast.BranchStmt:
+			if n.Tok == token.GOTO {
+				jumpsTo[n.Label.Name] = true
+			}
+		}
+	}
+	for _, s := range slices.Concat(lists...) {
+		f.hookLoop(s, jumpsTo)
+		f.hookLock(s)
+		if f.syntax.Name.Name == "raft" {
+			f.hookChange(fn, s)
+		}
+	}
+}
+
+// hookLoop puts a for statement in a block with its counter. Its label goes with it, so a goto can't lead there.
+func (f *File) hookLoop(s ast.Stmt, jumpsTo map[string]bool) {
+	inner := s
+	if labeled, ok := s.(*ast.LabeledStmt); ok && !jumpsTo[labeled.Label.Name] {
+		inner = labeled.Stmt
+	}
+	loop, ok := inner.(*ast.ForStmt)
+	if !ok {
+		return
+	}
+	turnsMax := pollingTurnsMax
+	if loop.Post != nil && loop.Cond != nil {
+		turnsMax = countingTurnsMax
+	}
+	f.insert(s.Pos(), "{ var qlloop qlhooks.Loop; ")
+	f.insert(loop.Body.Lbrace+1, "qlloop.Turn(%s, %d);", f.place(loop.Pos()), turnsMax)
+	f.insert(s.End(), "}")
+}
+
+// hookLock notes the place of a call such as rf.mu.Lock(). A condition variable's Wait locks too.
+func (f *File) hookLock(s ast.Stmt) {
+	statement, ok := s.(*ast.ExprStmt)
+	if !ok {
+		return
+	}
+	if call, ok := statement.X.(*ast.CallExpr); ok {
+		if method, ok := call.Fun.(*ast.SelectorExpr); ok && (method.Sel.Name == "Lock" || method.Sel.Name == "Wait") {
+			f.insert(s.Pos(), "qlhooks.Locks(%s);", f.place(s.Pos()))
+		}
+	}
+}
+
+func (f *File) hookChange(fn *ast.FuncDecl, s ast.Stmt) {
+	var targets []ast.Expr
+	switch s := s.(type) {
+	case *ast.SendStmt:
+		f.insert(s.Pos(), "qlhooks.Stall();")
+	case *ast.AssignStmt:
+		targets = s.Lhs
+	case *ast.IncDecStmt:
+		targets = []ast.Expr{s.X}
+	}
+	for _, target := range targets {
+		root, field := assigned(target)
+		isState := root == "rf" || fn.Recv != nil && root == f.variables(fn.Recv)[0].name
+		if part, ok := inspect.PartOf(field); ok && isState {
+			f.insert(s.Pos(), "qlhooks.Assigns(%d, %s);", part, f.place(s.Pos()))
+		}
+	}
+}
+
+// assigned returns the variable that an expression starts with, and the field that it changes: rf and log for rf.log[i].Term.
+func assigned(target ast.Expr) (root, field string) {
+	for {
+		switch e := target.(type) {
+		case *ast.Ident:
+			return e.Name, field
+		case *ast.IndexExpr:
+			target, field = e.X, ""
+		case *ast.SelectorExpr:
+			if target = e.X; field == "" {
+				field = e.Sel.Name
+			}
+		default:
+			return "", ""
+		}
+	}
+}
