@@ -2,9 +2,11 @@
 package stacks
 
 import (
+	"iter"
 	"path"
 	"runtime/debug"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 )
@@ -51,6 +53,56 @@ func find(stack string, match func(frame) bool) string {
 		return path.Base(all[i].place)
 	}
 	return ""
+}
+
+// Line is like [UserLine] for another program's stack trace. isUsers gets the line that names a function.
+func Line(stack string, isUsers func(function string) bool) string {
+	return find(stack, func(f frame) bool { return isUsers(f.function) })
+}
+
+// Brief returns a line for each of the user's functions in a stack trace: "raft.(*Raft).Start at raft.go:12".
+func Brief(stack string, isUsers func(function string) bool) string {
+	var lines []string
+	for _, f := range frames(stack) {
+		name := f.function[:max(strings.LastIndex(f.function, "("), 0)]
+		if created, _, ok := strings.Cut(f.function, " in goroutine "); ok {
+			name = "started by " + path.Base(created)
+		}
+		if isUsers(f.function) && len(lines) < briefFramesMax {
+			lines = append(lines, path.Base(name)+" at "+path.Base(f.place))
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+const briefFramesMax = 12
+
+// Goroutines returns the stack traces in a text, such as a dump or the report of a panic.
+func Goroutines(text string) iter.Seq[string] {
+	return func(yield func(string) bool) {
+		for part := range strings.SplitSeq(text, "\n\n") {
+			if strings.HasPrefix(part, "goroutine ") && !yield(part) {
+				return
+			}
+		}
+	}
+}
+
+// Goroutine returns one goroutine's stack trace from a dump, or "" if it has ended.
+func Goroutine(dump string, id int) string {
+	for stack := range Goroutines(dump) {
+		if strings.HasPrefix(stack, "goroutine "+strconv.Itoa(id)+" ") {
+			return stack
+		}
+	}
+	return ""
+}
+
+// State returns what a stack trace's goroutine is doing, such as "chan send".
+func State(stack string) string {
+	_, state, _ := strings.Cut(header(stack), "[")
+	state, _, _ = strings.Cut(strings.TrimSuffix(state, "]:"), ",")
+	return state
 }
 
 // FromPanic removes the frames that recovered a panic from the top of a stack trace.

@@ -1,0 +1,113 @@
+package check
+
+import "quorumlab/protocols/gotest/internal/guest/event"
+
+// A reading is a part of the events that rests on a guess.
+type reading int
+
+const (
+	termReading      reading = iota // is what GetState and Start return
+	voteReading                     // is the candidate, after a vote is granted
+	logReading                      // has each command where Start says
+	commitReading                   // is never before a leader's snapshot
+	voteRPCReading                  // has a term, and says whether the vote is granted
+	appendRPCReading                // has the entries of the leader's log, at their indexes
+	readings
+)
+
+// evidence counts the comparisons of a reading with something that is known.
+type evidence struct {
+	agree, differ int
+
+	// doubted says that a log which starts with a snapshot broke Log Matching. Either its index is misread, or the code is wrong, and
+	// then the course's test fails too.
+	doubted bool
+}
+
+func (e *evidence) add(agrees bool) {
+	if agrees {
+		e.agree++
+	} else {
+		e.differ++
+	}
+}
+
+// agreementsPerDifference is how rare differences must be. A bug causes some, and so does a change just after a function returns.
+const agreementsPerDifference = 20
+
+func (c *Checker) trusts(r reading, coursePassed bool) bool {
+	e := c.evidence[r]
+	switch r {
+	case logReading:
+		return e.agree > 0 && e.differ == 0 && !(e.doubted && coursePassed) && c.trusts(termReading, coursePassed)
+	case commitReading:
+		return e.agree > 0 && e.differ == 0 && c.trusts(logReading, coursePassed) && c.trusts(appendRPCReading, coursePassed)
+	case appendRPCReading:
+		return e.agree > e.differ*agreementsPerDifference && c.trusts(logReading, coursePassed)
+	}
+	return e.agree > e.differ*agreementsPerDifference
+}
+
+// accepted compares Start's results with the state.
+func (c *Checker) accepted(s *server, e *event.Event) {
+	c.evidence[termReading].add(s.term == e.Entry.Term)
+	c.evidence[commitReading].add(s.commit != event.Unknown)
+	if s.term > e.Entry.Term || s.first > e.Index { // it has moved on already
+		return
+	}
+	entry, ok := s.at(e.Index)
+	c.evidence[logReading].add(ok && entry.Term == e.Entry.Term && (entry.Command == 0 || entry.Command == e.Entry.Command))
+}
+
+// weighEntries compares an AppendEntries request with its sender's log.
+func (c *Checker) weighEntries(s *server, rpc event.RPC) {
+	switch {
+	case rpc.Method != event.AppendEntries || s.first == event.Unknown:
+	case rpc.Index == event.Unknown:
+		c.evidence[appendRPCReading].add(false)
+	case rpc.Entries > 0 && s.term == rpc.Term && rpc.Index >= s.first:
+		entry, _ := s.at(rpc.Index)
+		c.evidence[appendRPCReading].add(entry == rpc.Last)
+	}
+}
+
+// Unchecked returns a sentence for each group of rules that the run had use for, and that could not be checked.
+func (c *Checker) Unchecked(coursePassed bool) (sentences []string) {
+	fails := func(r reading) bool {
+		e := c.evidence[r]
+		return e.agree+e.differ > 0 && !c.trusts(r, coursePassed)
+	}
+	if fails(voteRPCReading) {
+		sentences = append(sentences, "The rules of elections were not checked, because RequestVote's messages could not be read. "+
+			"They need the fields Term and VoteGranted.")
+	}
+	if fails(termReading) {
+		return append(sentences, "The rules of terms, persistence, the log and commitment were not checked, because no field of Raft "+
+			"with a name like currentTerm has the term that GetState returns.")
+	}
+	if fails(voteReading) {
+		sentences = append(sentences, "Whether votes are saved was not checked, because no field of Raft with a name like votedFor has "+
+			"the candidate after a vote.")
+	}
+	switch {
+	case fails(logReading):
+		return append(sentences, "The rules of the log and of commitment were not checked, because the log could not be read. That needs "+
+			"a slice with a name like log, which has each command at the index that Start returns. After a snapshot, it also needs "+
+			"an Index in each entry, or a field like lastIncludedIndex.")
+	case fails(appendRPCReading):
+		return append(sentences, "The rules of acknowledgements and of commitment were not checked, because the fields PrevLogIndex, "+
+			"Entries and Success of AppendEntries are missing, or do not agree with the leader's log.")
+	case fails(commitReading) && c.evidence[appendRPCReading].agree > 0:
+		return append(sentences, "The rules of commitment were not checked, because no field of Raft with a name like commitIndex has "+
+			"the index of the last committed entry.")
+	}
+	return sentences
+}
+
+// Saves reports whether the run has a Raft, and whether any has saved its state.
+func (c *Checker) Saves() (hasRaft, saves bool) {
+	for _, s := range c.servers {
+		hasRaft = hasRaft || s.group != nil
+	}
+	return hasRaft, c.saves
+}

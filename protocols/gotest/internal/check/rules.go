@@ -1,0 +1,41 @@
+package check
+
+// A Rule is a kind of wrong step.
+type Rule struct {
+	Kind   string // a title in lower case
+	Says   string // what the paper requires, in our words
+	Lesson string
+}
+
+const (
+	persistentState = "Figure 2, persistent state: currentTerm, votedFor and the log are on stable storage before a server responds to an RPC."
+	oneVote         = "Figure 2, RequestVote, rule 2: grant a vote only if votedFor is null or this candidate"
+	commitRule      = "Figure 2, rules for leaders: set commitIndex to N only if a majority has matchIndex ≥ N, and entry N is from the current term."
+	conflictRule    = "Figure 2, AppendEntries, rule 3: delete an entry and those after it only if it conflicts with a new one, which has the same index and another term."
+)
+
+var (
+	termDecreased = Rule{"term decreased", "Figure 2, state: currentTerm increases monotonically. A server adopts a term only if it is greater than its own.", "elections"}
+	twoVotes      = Rule{"two votes in one term", oneVote + ". A candidate has voted for itself.", "elections"}
+	staleLogVote  = Rule{"vote for an outdated log", oneVote + ", and its log is at least as up to date as the receiver's (§5.4.1).", "raft-beside-paxos"}
+	noMajority    = Rule{"leader without a majority", "Figure 2, rules for candidates: become leader only with votes from a majority of the servers, all in the current term.", "elections"}
+	twoLeaders    = Rule{"two leaders in one term", "Figure 3, Election Safety: at most one leader can be elected in a term.", "elections"}
+
+	voteNotSaved    = Rule{"vote not saved", persistentState, "elections"}
+	entriesNotSaved = Rule{"entries not saved", persistentState, "replicated-log"}
+	termLost        = Rule{"term or vote lost in a restart", persistentState, "elections"}
+	logLost         = Rule{"log lost in a restart", persistentState, "replicated-log"}
+
+	acknowledgedRemoved = Rule{"acknowledged entries removed", conflictRule, "replicated-log"}
+	committedRemoved    = Rule{"committed entry removed", conflictRule, "replicated-log"}
+	snapshotRemoved     = Rule{"entries lost to a snapshot", "Figure 13, rule 6: if the log has the snapshot's last entry, keep the entries after it.", "membership-and-snapshots"}
+	staleLeaderObeyed   = Rule{"entries removed for an old leader", "Figure 2, AppendEntries, rule 1: reply false if the request's term is less than currentTerm.", "replicated-log"}
+	leaderRemoved       = Rule{"leader removed its entries", "Figure 3, Leader Append-Only: a leader never overwrites or deletes entries in its log.", "replicated-log"}
+	gapAccepted         = Rule{"entries appended to a log that does not match", "Figure 2, AppendEntries, rule 2: reply false unless the log has an entry at prevLogIndex with the term prevLogTerm.", "replicated-log"}
+	wrongIndex          = Rule{"entry at the wrong index", "Figure 2, AppendEntries, rule 4: append only the entries that are not already in the log. They follow prevLogIndex.", "replicated-log"}
+
+	minorityCommit = Rule{"committed without a majority", commitRule, "replicated-log"}
+	oldTermCommit  = Rule{"old entry committed by counting", commitRule, "commit-is-a-promise"}
+	followerCommit = Rule{"follower committed too far", "Figure 2, AppendEntries, rule 5: set commitIndex to the lesser of leaderCommit and the index of the last new entry.", "replicated-log"}
+	leaderLacks    = Rule{"leader lacks a committed entry", "Figure 3, Leader Completeness: an entry that is committed in a term is in the log of every later leader.", "commit-is-a-promise"}
+)
