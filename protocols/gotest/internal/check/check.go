@@ -71,13 +71,21 @@ func (c *Checker) Step(number int, e *event.Event) {
 	if e.Host == event.Gone {
 		return
 	}
-	switch s := c.servers[e.Host]; e.Kind {
+	s := c.servers[e.Host]
+	if e.Kind == event.Sent {
+		c.calls = append(c.calls, call{from: s, to: c.servers[e.Peer], rpc: e.RPC, name: MethodName(e.Text), sent: c.now})
+	}
+	if s.group != nil && s.group.killed && e.Kind != event.Made {
+		return
+	}
+	switch e.Kind {
+	case event.Killed:
+		s.group.killed = true
 	case event.Made:
 		c.made(s, e)
 	case event.Crashed:
 		s.crash(c.now)
 	case event.Sent:
-		c.calls = append(c.calls, call{from: s, to: c.servers[e.Peer], rpc: e.RPC, name: MethodName(e.Text), sent: c.now})
 		c.sent(s, e.Call)
 	case event.Received:
 		c.calls[e.Call].received, c.calls[e.Call].voter = c.now, s.logEnd()

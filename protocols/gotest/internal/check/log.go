@@ -52,8 +52,8 @@ func (f *Finding) citeRequest(s *server, r *call) {
 }
 
 func (c *Checker) answersAppend(s *server, r *call, reply event.RPC) {
-	if reply.Success == event.Unknown {
-		c.evidence[appendRPCReading].add(false)
+	if r.rpc.Entries > 0 {
+		c.evidence[successReading].add(reply.Success != event.Unknown)
 	}
 	if s.term == r.rpc.Term {
 		s.followed = s.term
@@ -68,7 +68,7 @@ func (c *Checker) answersAppend(s *server, r *call, reply event.RPC) {
 	if !c.saves || s.disk.has(r.rpc.Index, entry.Term) {
 		return
 	}
-	if f, first := c.report(entriesNotSaved, appendRPCReading); first {
+	if f, first := c.report(entriesNotSaved, successReading); first {
 		f.say("%s acknowledges entries up to %d, but the log that it last saved %s", s.name, r.rpc.Index, describeEnd(s.disk.end))
 		f.advise(s.places[event.LogPart], "changed the log", "Call persist after the last change to the log, before the handler returns.")
 		f.cite(s.disk.Moment, "%s saves for the last time. Its log %s.", s.name, describeEnd(s.disk.end))
@@ -83,7 +83,7 @@ func (c *Checker) removed(s *server, termBefore int, gone removal, place string)
 	commitment := s.group.commitment(gone.from)
 	acked := s.acked.term == s.term && s.acked.index >= gone.from
 	committed := commitment.Event != 0 && commitment.term == gone.entries[0].Term && s.term >= commitment.in
-	rule, needs := acknowledgedRemoved, appendRPCReading
+	rule, needs := acknowledgedRemoved, successReading
 	hint := "Truncate the log only at an entry whose term differs from the request's. A late or repeated request must leave later entries alone."
 	switch {
 	case s.leads() && s.term == termBefore:
@@ -163,16 +163,19 @@ func (c *Checker) reportWrongIndex(s *server, at position, leader *server, known
 
 func (c *Checker) reportGap(s *server, at position, known *record, place string) {
 	c.evidence[logReading].doubted = c.evidence[logReading].doubted || s.first > 1
-	f, first := c.report(gapAccepted, logReading)
+	r, prevTerm := c.cause(s), s.termAt(at.index-1)
+	rule, hint := gapAccepted, "Reject a request unless the log has an entry at prevLogIndex, and its term is prevLogTerm."
+	if r != nil && r.rpc.Entries > 0 && r.rpc.Index == at.index-1 {
+		rule, hint = tailKept, "Where an entry conflicts with a new one, delete it and all entries after it, instead of overwriting it."
+	}
+	f, first := c.report(rule, logReading)
 	if !first {
 		return
 	}
-	prevTerm := s.termAt(at.index - 1)
-	f.say("%s has entry %d of term %d after an entry of term %d, but in %s's log it follows one of term %d",
-		s.name, at.index, at.term, prevTerm, known.creator.name, known.prevTerm)
-	f.advise(place, "changed the log", "Reject a request unless the entry at prevLogIndex has prevLogTerm. "+
-		"Where an entry conflicts with a new one, also delete all entries after it.")
+	f.say("%s has entry %d of term %d after an entry of term %d, but its leader appended it after one of term %d",
+		s.name, at.index, at.term, prevTerm, known.prevTerm)
+	f.advise(place, "changed the log", hint)
 	f.cite(known.Moment, "%s appends entry %d in term %d, after an entry of term %d.", known.creator.name, at.index, at.term, known.prevTerm)
-	f.citeRequest(s, c.cause(s))
-	f.cite(c.now, "%s now has entry %d after its own entry %d, of term %d.", s.name, at.index, at.index-1, prevTerm)
+	f.citeRequest(s, r)
+	f.cite(c.now, "%s now has that entry %d after an entry %d of term %d.", s.name, at.index, at.index-1, prevTerm)
 }

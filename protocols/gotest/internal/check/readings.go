@@ -12,6 +12,7 @@ const (
 	commitReading                   // is never before a leader's snapshot
 	voteRPCReading                  // has a term, and says whether the vote is granted
 	appendRPCReading                // has the entries of the leader's log, at their indexes
+	successReading                  // an AppendEntries reply has such a field
 	readings
 )
 
@@ -22,6 +23,8 @@ type evidence struct {
 	// doubted says that a log which starts with a snapshot broke Log Matching. Either its index is misread, or the code is wrong, and
 	// then the course's test fails too.
 	doubted bool
+	// renumbered says that Start does not count the log's no-op entries, so that only requests can confirm its indexes.
+	renumbered bool
 }
 
 func (e *evidence) add(agrees bool) {
@@ -39,9 +42,15 @@ func (c *Checker) trusts(r reading, coursePassed bool) bool {
 	e := c.evidence[r]
 	switch r {
 	case logReading:
-		return e.agree > 0 && e.differ == 0 && !(e.doubted && coursePassed) && c.trusts(termReading, coursePassed)
+		requests := c.evidence[appendRPCReading]
+		if e.doubted && coursePassed || e.renumbered && (requests.agree == 0 || requests.differ > 0) {
+			return false
+		}
+		return e.agree > 0 && e.differ == 0 && c.trusts(termReading, coursePassed)
 	case commitReading:
 		return e.agree > 0 && e.differ == 0 && c.trusts(logReading, coursePassed) && c.trusts(appendRPCReading, coursePassed)
+	case successReading:
+		return e.differ == 0 && c.trusts(appendRPCReading, coursePassed)
 	case appendRPCReading:
 		return e.agree > e.differ*agreementsPerDifference && c.trusts(logReading, coursePassed)
 	}
@@ -55,8 +64,15 @@ func (c *Checker) accepted(s *server, e *event.Event) {
 	if s.term > e.Entry.Term || s.first > e.Index { // it has moved on already
 		return
 	}
-	entry, ok := s.at(e.Index)
-	c.evidence[logReading].add(ok && entry.Term == e.Entry.Term && (entry.Command == 0 || entry.Command == e.Entry.Command))
+	has := func(index int) bool {
+		entry, ok := s.at(index)
+		return ok && entry.Term == e.Entry.Term && (entry.Command == 0 || entry.Command == e.Entry.Command)
+	}
+	// Another command may have been appended before Start returned. That can be told only if commands can be compared.
+	log := &c.evidence[logReading]
+	exact := has(e.Index) && (e.Index == s.last() || e.Entry.Command != 0)
+	log.add(exact || e.Index < s.last() && has(s.last()))
+	log.renumbered = log.renumbered || !exact
 }
 
 // weighEntries compares an AppendEntries request with its sender's log.
@@ -95,11 +111,15 @@ func (c *Checker) Unchecked(coursePassed bool) (sentences []string) {
 			"a slice with a name like log, which has each command at the index that Start returns. After a snapshot, it also needs "+
 			"an Index in each entry, or a field like lastIncludedIndex.")
 	case fails(appendRPCReading):
-		return append(sentences, "The rules of acknowledgements and of commitment were not checked, because the fields PrevLogIndex, "+
-			"Entries and Success of AppendEntries are missing, or do not agree with the leader's log.")
+		return append(sentences, "The rules of acknowledgements and of commitment were not checked, because the fields PrevLogIndex "+
+			"and Entries of AppendEntries are missing, or do not agree with the leader's log.")
 	case fails(commitReading) && c.evidence[appendRPCReading].agree > 0:
-		return append(sentences, "The rules of commitment were not checked, because no field of Raft with a name like commitIndex has "+
+		sentences = append(sentences, "The rules of commitment were not checked, because no field of Raft with a name like commitIndex has "+
 			"the index of the last committed entry.")
+	}
+	if c.evidence[successReading].differ > 0 {
+		sentences = append(sentences, "Whether acknowledged entries are saved and kept was not checked, because the reply to "+
+			"AppendEntries has no bool with a name like Success.")
 	}
 	return sentences
 }

@@ -13,7 +13,7 @@ func (c *Checker) made(s *server, e *event.Event) {
 		peers[i] = c.servers[id]
 	}
 	// A test that erases a disk starts a new group under the old names.
-	if erased := !e.OK && s.disk.Event != 0; s.group == nil || erased || !slices.Equal(peers, s.group.members) {
+	if erased := !e.OK && s.disk.Event != 0; s.group == nil || s.group.killed || erased || !slices.Equal(peers, s.group.members) {
 		g := &group{members: peers, leaders: map[int]*leadership{}, entries: map[position]*record{}}
 		for i, peer := range peers {
 			*peer = server{name: peer.name, group: g, me: i, votes: map[int]*vote{}, campaigns: map[int]*campaign{}}

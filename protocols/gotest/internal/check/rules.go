@@ -28,6 +28,7 @@ var (
 
 	acknowledgedRemoved = Rule{"acknowledged entries removed", conflictRule, "replicated-log"}
 	committedRemoved    = Rule{"committed entry removed", conflictRule, "replicated-log"}
+	tailKept            = Rule{"entries kept after a conflict", conflictRule, "replicated-log"}
 	snapshotRemoved     = Rule{"entries lost to a snapshot", "Figure 13, rule 6: if the log has the snapshot's last entry, keep the entries after it.", "membership-and-snapshots"}
 	staleLeaderObeyed   = Rule{"entries removed for an old leader", "Figure 2, AppendEntries, rule 1: reply false if the request's term is less than currentTerm.", "replicated-log"}
 	leaderRemoved       = Rule{"leader removed its entries", "Figure 3, Leader Append-Only: a leader never overwrites or deletes entries in its log.", "replicated-log"}

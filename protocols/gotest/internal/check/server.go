@@ -13,6 +13,7 @@ type group struct {
 	leaders   map[int]*leadership // by term
 	entries   map[position]*record
 	committed []commitment // by index; the first is not used
+	killed    bool         // a Raft may do anything after Kill, so nothing more is checked
 }
 
 // A server is a host over all its restarts. It has a group once it has made a Raft.

@@ -12,8 +12,8 @@ func (f *File) hookServer(fn *ast.FuncDecl) {
 	if len(in) == 0 || !in[0].named() {
 		return
 	}
-	if strings.HasPrefix(name, "Persister.Save") && name != "Persister.SaveSnapshot" {
-		f.begin(fn, "qlhooks.Save(%s)", in[0].name)
+	if strings.HasPrefix(name, "Persister.Save") && name != "Persister.SaveSnapshot" && len(in) > 1 && in[1].typ == "[]byte" && in[1].named() {
+		f.begin(fn, "qlhooks.Save(%s, %s)", in[0].name, in[1].name)
 	}
 	if strings.HasPrefix(name, "Raft.") && in[0].typ == "*Raft" {
 		f.hookRaftMethod(fn, in)
@@ -36,6 +36,8 @@ func (f *File) hookRaftMethod(fn *ast.FuncDecl, in []variable) {
 		f.begin(fn, "defer qlhooks.Enter(%s)()", raft)
 	}
 	switch {
+	case name == "Kill":
+		f.begin(fn, "qlhooks.Kill(%s)", raft)
 	case name == "Start" && len(in) == 2 && in[1].named() && f.returns(fn, "int", "int", "bool"):
 		f.begin(fn, "defer qlhooks.Start(%s, %s, %s)", raft, in[1].name, f.resultAddresses(fn))
 	case name == "GetState" && f.returns(fn, "int", "bool"):

@@ -15,6 +15,7 @@ const (
 	Started             // Host starts a process
 	Made                // Host makes a Raft, as server Index of the Peers. OK says that its persister has state
 	Crashed             // Host
+	Killed              // the test stops the Raft of Host without a crash, as it does when it cleans up
 	Linked              // OK says whether Host can now reach its Raft peer Peer
 
 	Sent     // Host sends the request of Call to Peer, with RPC, the method in Text and its fields in Detail. OK: the link is up

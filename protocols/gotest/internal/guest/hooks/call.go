@@ -46,7 +46,7 @@ func Send(endName any, name string, args any) *Call {
 		method = inspect.MethodOf(name)
 		methods[name] = method
 	}
-	c.sender.sample(false)
+	c.sender.sample()
 	calls++
 	c.id = calls
 	e := event.Event{Kind: event.Sent, Host: c.sender.id(), Peer: c.end.to.id, Call: c.id, OK: c.end.enabled, Text: name}
@@ -102,12 +102,12 @@ func Handle(method string, handler reflect.Value, in []reflect.Value) {
 	}
 	defer s.enter()()
 	if c.id != 0 && s.id() > 0 {
-		s.sample(false)
+		s.sample()
 		emit(&event.Event{Kind: event.Received, Host: s.id(), Call: c.id})
 	}
 	handler.Call(in)
 	if c.id != 0 && s.id() > 0 {
-		s.sample(false)
+		s.sample()
 		e := event.Event{Kind: event.Replied, Host: s.id(), Call: c.id}
 		e.RPC, e.Detail = read(c.method, in[2])
 		emit(&e)
@@ -124,7 +124,7 @@ func (c *Call) Return(ok *bool) {
 		c.end.travel()
 	}
 	if c.id != 0 {
-		c.sender.sample(false)
+		c.sender.sample()
 		emit(&event.Event{Kind: event.Returned, Host: c.sender.id(), Call: c.id, OK: *ok})
 	}
 }

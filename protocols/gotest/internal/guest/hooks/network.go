@@ -77,7 +77,7 @@ func (h *host) start() *server {
 
 func (h *host) crash() {
 	if h.server != nil {
-		h.server.sample(false)
+		h.server.sample()
 		h.server = nil
 		emit(&event.Event{Kind: event.Crashed, Host: h.id})
 	}

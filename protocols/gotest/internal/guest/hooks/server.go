@@ -1,6 +1,7 @@
 package hooks
 
 import (
+	"cmp"
 	"reflect"
 	"unsafe"
 
@@ -15,7 +16,7 @@ type server struct {
 	group *host // the first of its peers
 
 	raft      *inspect.Reader // nil until Make returns
-	mutexes   []*kernel.Mutex
+	guard     *kernel.Mutex
 	places    event.Places
 	rolePlace string // as last reported
 }
@@ -96,24 +97,23 @@ func (s *server) observe(raft reflect.Value, persister any) {
 	for _, address := range layout.Mutexes(raft) {
 		mutex := (*kernel.Mutex)(address) // it comes first in a sync.Mutex
 		mutex.Watcher = s
-		s.mutexes = append(s.mutexes, mutex)
+		s.guard = cmp.Or(s.guard, mutex)
 	}
-	s.sample(false)
+	s.sample()
 }
 
-// Unlocked comes when a goroutine unlocks the server's mutex.
-func (s *server) Unlocked() { s.sample(true) }
-
-// sample reports the Raft's state if it has changed, unless it may be halfway through a change. With unlocking, that is so while any
-// of its mutexes is held. Otherwise the running goroutine is at a point where others see its work, and only their mutexes count.
-func (s *server) sample(unlocking bool) {
-	if s.id() <= 0 || s.raft == nil {
-		return
+// Unlocked comes when a goroutine unlocks one of the server's mutexes.
+func (s *server) Unlocked() {
+	if s.guard.Holder == nil {
+		s.sample()
 	}
-	for _, m := range s.mutexes {
-		if m.Holder != nil && (unlocking || m.HolderID != kernel.Running.ID) {
-			return
-		}
+}
+
+// sample reports the Raft's state if it has changed, unless another goroutine may be halfway through a change. Only the first mutex,
+// which the course declares, says so: others can be held for long.
+func (s *server) sample() {
+	if s.id() <= 0 || s.raft == nil || s.guard != nil && s.guard.Holder != nil && s.guard.HolderID != kernel.Running.ID {
+		return
 	}
 	state, changed := s.raft.Read(s.places[event.LogPart] != "")
 	state.Places, s.places = s.places, event.Places{event.MatchPart: s.places[event.MatchPart], event.RolePart: s.places[event.RolePart]}
@@ -133,9 +133,9 @@ func Assigns(part event.Part, place string) {
 // Locks comes before a statement that locks a mutex.
 func Locks(place string) { kernel.Running.Place = place }
 
-// Save begins a method of Persister that saves Raft's state.
-func Save(persister any) {
-	if s := serverOf(persister); s.id() > 0 {
+// Save begins a method of Persister that saves Raft's state. A tester saves an empty one for a Raft that has never saved.
+func Save(persister any, state []byte) {
+	if s := serverOf(persister); s.id() > 0 && len(state) > 0 {
 		emit(&event.Event{Kind: event.Saved, Host: s.id(), State: layout.End(s.raft.Raft, new([1]event.Entry))})
 	}
 }
@@ -143,11 +143,18 @@ func Save(persister any) {
 // Enter begins a method of Raft that the test calls, which defers the result.
 func Enter(raft any) func() { return serverOf(raft).enter() }
 
+// Kill begins Raft.Kill.
+func Kill(raft any) {
+	if s := serverOf(raft); s.id() > 0 {
+		emit(&event.Event{Kind: event.Killed, Host: s.id()})
+	}
+}
+
 // Start is deferred by Raft.Start.
 func Start(raft, command any, index, term *int, leader *bool) {
 	if s := serverOf(raft); s.id() > 0 && *leader {
 		s.group.commands++
-		s.sample(false)
+		s.sample()
 		entry := event.Entry{Term: *term, Command: inspect.Hash(reflect.ValueOf(command))}
 		emit(&event.Event{Kind: event.Accepted, Host: s.id(), Index: *index, Entry: entry})
 	}
@@ -156,7 +163,7 @@ func Start(raft, command any, index, term *int, leader *bool) {
 // GetState is deferred by Raft.GetState.
 func GetState(raft any, term *int, _ *bool) {
 	if s := serverOf(raft); s.id() > 0 {
-		s.sample(false)
+		s.sample()
 		emit(&event.Event{Kind: event.Reported, Host: s.id(), Entry: event.Entry{Term: *term}})
 	}
 }

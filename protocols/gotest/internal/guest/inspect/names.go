@@ -19,11 +19,11 @@ var (
 // The names of the fields of entries and RPCs.
 var (
 	entryTermNames  = names(`^\.term$`, `^\.\w*term\w*$`, `term$`)
-	entryIndexNames = names(`^\.(log|entry|command)?(index|idx)$`)
+	entryIndexNames = names(`^\.(log|entry)?(index|idx)$`, `^\.command(index|idx)$`)
 
 	rpcTermNames = names(`\.term(id)?$`, `\.(current|curr?|leaders?|candidates?|followers?|reply|my)term$`)
 	prevNames    = names(`\.pre\w*(index|idx)$`)
-	successNames = names(`grant`, `succe`, `\.(ok|accept(ed)?|voted?|agree)$`)
+	successNames = names(`grant`, `suc+e`, `\.(ok|accept(ed)?|voted?|agree)$`)
 	preVoteNames = names(`pre`)
 )
 

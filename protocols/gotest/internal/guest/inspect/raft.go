@@ -56,14 +56,20 @@ func (l *Layout) Mutexes(raft reflect.Value) (addresses []unsafe.Pointer) {
 	return addresses
 }
 
-// first returns the index of the first real entry of a log, or of the next one if it has none.
-func (l *Layout) first(raft, log reflect.Value) int {
+// start returns how many entries at the start of a log are not real, and the index of the one after them.
+func (l *Layout) start(raft, log reflect.Value) (dummies, first int) {
+	dummies, base := l.dummies, l.base.int(raft)
+	first = 1 + base - l.initialBase
+	if dummies == 1 && l.initialBase == -1 && base > 0 { // the dummy was entry 0, and has been compacted with the others
+		dummies, first = 0, base+1
+	}
 	if n := length(log); n > 0 {
-		if last := l.entry.index.int(log.Index(n - 1)); last > 0 {
-			return last + l.Shift + 1 - (n - l.dummies)
+		position := min(dummies, n-1)
+		if index := l.entry.index.int(log.Index(position)); index > 0 {
+			first = index + l.Shift + dummies - position
 		}
 	}
-	return 1 + l.base.int(raft) - l.initialBase
+	return dummies, first
 }
 
 // End returns a Raft's numbers, and the last entry of its log as if it were the only one.
@@ -76,11 +82,11 @@ func (l *Layout) End(raft reflect.Value, room *[1]event.Entry) event.State {
 		return s
 	}
 	log := l.log.of(raft)
-	s.First = l.first(raft, log)
-	s.From = s.First
-	if n := length(log); n > l.dummies {
+	dummies, first := l.start(raft, log)
+	s.First, s.From = first, first
+	if n := length(log); n > dummies {
 		room[0] = l.entry.read(log.Index(n - 1))
-		s.From, s.Entries = s.First+n-l.dummies-1, room[:]
+		s.From, s.Entries = first+n-dummies-1, room[:]
 	}
 	return s
 }
@@ -122,13 +128,14 @@ func (r *Reader) Read(thorough bool) (s event.State, changed bool) {
 // readLog brings the copy of the log up to date, and returns how many of its entries were right.
 func (r *Reader) readLog() (kept int) {
 	log := r.Layout.log.of(r.Raft)
-	n := length(log) - r.dummies
-	for kept < min(n, len(r.log)) && r.entry.read(log.Index(r.dummies+kept)) == r.log[kept] {
+	dummies, _ := r.start(r.Raft, log)
+	n := length(log) - dummies
+	for kept < min(n, len(r.log)) && r.entry.read(log.Index(dummies+kept)) == r.log[kept] {
 		kept++
 	}
 	r.log = r.log[:kept]
 	for i := kept; i < n; i++ {
-		r.log = append(r.log, r.entry.read(log.Index(r.dummies+i)))
+		r.log = append(r.log, r.entry.read(log.Index(dummies+i)))
 	}
 	return kept
 }
