@@ -116,8 +116,8 @@ func (r *replay) raftNotes(now engine.Time) (lines []string) {
 	return lines
 }
 
-// drawLogs adds a group's aligned logs. Besides their ends, it keeps in view the index that the failure is about, once its evidence has
-// begun. Otherwise it keeps the first conflict, or else the highest commit index.
+// drawLogs adds a group's aligned logs. They show the index that the failure is about, once its evidence has begun. Otherwise they show
+// their ends, and the first conflict or else the highest commit index.
 func (r *replay) drawLogs(scene *engine.Scene, g raftGroup) {
 	grid := replog.TermGrid(scene, g.prefix, len(g.servers), tierMax+1)
 	grid.Totals = []engine.Chip{{Text: "voted", Note: "for"}, {Text: "commit", Note: "index"}, {Text: "last", Note: "index"}}
@@ -131,7 +131,27 @@ func (r *replay) drawLogs(scene *engine.Scene, g raftGroup) {
 	for _, h := range g.servers {
 		g.drawLog(grid, h.raftState(scene.Now), longest)
 	}
-	grid.Keep = cmp.Or(r.indexAtFault(scene.Now), firstConflict(logs), committed)
+	if index := r.indexAtFault(scene.Now); index > 0 {
+		cutLogs(grid, index+entriesPastFault+1)
+	} else {
+		grid.Keep = cmp.Or(firstConflict(logs), committed)
+	}
+}
+
+// entriesPastFault is how many entries are shown after the index that a failure is about. With more, a phone would have none before it.
+const entriesPastFault = 2
+
+// cutLogs replaces the entries from the index end on with their number.
+func cutLogs(grid *engine.Widget, end int) {
+	for _, line := range grid.Lines {
+		if line.Length > end {
+			line.Value(engine.PlainChip, "+%", line.Length-end).At = end
+			line.Length = end
+		}
+		if line.Bar > end {
+			line.Bar = -1
+		}
+	}
 }
 
 // drawLog adds a server's line. If its log is not known, it has question marks up to the index longest.

@@ -72,10 +72,15 @@ s0 crashed t2: t1* t2 | s0 900 901
 s1 follower t1: t1* | s0 900 900
 s2 crashed t3: t1* t3 t3 | s2 900 902
 `},
-		{"at the failure", 7 * engine.Second, []string{"entry 901 of", "entry 7, of"}, `keep 7
+		{"at the failure", 7 * engine.Second, nil, `keep 0
 s0 leader t4: t1* t2* | s0 901 901
 s1 follower t4: t1* t2 | s0 900 901
 s2 crashed t3: t1* t3 t3 | s2 900 902
+`},
+		{"a failure at an earlier index", 7 * engine.Second, []string{"entry 901 of", "index 898, of"}, `keep 0
+s0 leader t4: +1 t1* | s0 901 901
+s1 follower t4: +1 t1* | s0 900 901
+s2 crashed t3: +2 t1* | s2 900 902
 `},
 		{"snapshot and unreadable fields", engine.Millisecond,
 			[]string{"snapshot 897", "snapshot 900", "898-900:t1", "empty", "1-900:t1", "1-5:t1 900:t1", "show commit", "show other"}, `keep 0

@@ -56,7 +56,7 @@ func TestARaftRecordingShowsItsLogsAndExplanationOnTheFirstScreen(t *testing.T) 
 	}
 	const (
 		logs       = `$('.server-logs svg')?.textContent`
-		lessonLink = `$('.advice a')?.href`
+		lessonLink = `$('.labeled a')?.href`
 	)
 	p := openFailure(t, string(recording))
 	p.until("it opens at the wrong step", `lab.figure.shown().t === 6040000 && $('.citations [aria-current]')?.textContent === '5'`)
@@ -64,17 +64,21 @@ func TestARaftRecordingShowsItsLogsAndExplanationOnTheFirstScreen(t *testing.T) 
 	p.must("all of it is on the first screen", `['.answer', '.steps', '.st figure', '.server-logs'].map(s => $(s).getBoundingClientRect())
 		.every(r => r.height > 0 && r.top >= 0 && r.bottom <= $('.ql-transport').getBoundingClientRect().top)`)
 	p.must("it says how to reach the lesson",
-		`$('.advice code').textContent === 'quorumlab serve' && `+lessonLink+` === 'http://localhost:8080/lessons/elections'`)
+		`$('.labeled code').textContent === 'quorumlab serve' && `+lessonLink+` === 'http://localhost:8080/lessons/elections'`)
 	passesAxe(t, p)
 	p.click(`$$('.steps li button')[1]`)
 	p.until("the logs follow a cited step", `/crashed t2.*leader t3/.test(`+logs+`) && $('.citations [aria-current]')?.textContent === '2'`)
 
 	p = figure(t, "/play/mutex/contention", phone)
 	p.run(`await lab.figure.opener.reopen(` + text(string(recording)) + `)`)
-	p.until("a site links to its own lesson", lessonLink+` === location.origin + '/lessons/elections' && !$('.advice code')`)
+	p.until("a site links to its own lesson", lessonLink+` === location.origin + '/lessons/elections' && !$('.labeled code')`)
 	p.until("the logs fit a phone", `/leader t4/.test(`+logs+`) && document.documentElement.scrollWidth <= innerWidth`)
 	p.run(`await lab.figure.opener.reopen('cluster mutex')`)
 	p.until("a scenario has none", `!$('.server-logs')`)
+
+	p = openAt(t, guest(t, `<quorum-lab><pre slot="text">`+html.EscapeString(string(recording))+`</pre></quorum-lab>`, only(policy(t))), desktop)
+	p.alive()
+	p.until("an embed has the logs, and links to our site", `/leader t4/.test(`+logs+`) && `+lessonLink+` === `+text(site+"/lessons/elections"))
 }
 
 func TestARecordingsFileOpensAtTheFailureAndIsReadOnly(t *testing.T) {

@@ -17,6 +17,11 @@ function withLesson(text: string): (Node | string)[] {
   return hasSite ? [link(site + path, Say.readLesson(name))] : [before, h("code", {}, command), after, link(address, address)];
 }
 
+function formatted(line: string): HTMLElement {
+  const [, label, text = ""] = labeled.exec(line) ?? [];
+  return label ? h("span", {}, h("b", {}, label), " ", ...withLesson(text)) : h("span", {}, line);
+}
+
 /** It must come after the end card among a figure's parts. */
 export class Advice implements Part {
   /** element: the figure. */
@@ -24,11 +29,12 @@ export class Advice implements Part {
 
   update(view: View): void {
     if (!view.decl.recording || !view.card) return;
-    for (const p of this.element.querySelectorAll<HTMLElement>(".end-card > .answer > h2 ~ p:not(.advice)")) {
-      const [, label, text = ""] = labeled.exec(p.textContent) ?? [];
-      if (!label) continue;
-      p.classList.add("advice");
-      fill(p, h("b", {}, label), " ", ...withLesson(text));
+    // A short card has all its lines in one paragraph.
+    for (const p of this.element.querySelectorAll<HTMLElement>(".end-card > :is(.answer, [role=status]) > p:not([class])")) {
+      const lines = p.textContent.split("\n");
+      if (!lines.some((line) => labeled.test(line))) continue;
+      p.classList.add("labeled");
+      fill(p, ...lines.map(formatted));
     }
   }
 }
