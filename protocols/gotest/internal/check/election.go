@@ -208,15 +208,16 @@ func (c *Checker) grants(s *server, term int) (all []*call) {
 	return all
 }
 
-// lateGrant returns the latest vote for an earlier term that a candidate has received since it began a campaign, or nil.
-func (c *Checker) lateGrant(s *server, term int, since Moment) (late *call) {
+// lateGrants returns the votes for earlier terms that a candidate has received since it began a campaign, the latest first.
+func (c *Checker) lateGrants(s *server, term int) (late []*call) {
 	for earlier := range s.campaigns {
 		for _, r := range c.grants(s, earlier) {
-			if earlier < term && r.returned.Event > since.Event && (late == nil || r.returned.Event > late.returned.Event) {
-				late = r
+			if earlier < term && r.returned.Event > s.campaigns[term].Event {
+				late = append(late, r)
 			}
 		}
 	}
+	slices.SortFunc(late, func(a, b *call) int { return b.returned.Event - a.returned.Event })
 	return late
 }
 
@@ -237,12 +238,15 @@ func (c *Checker) reportNoMajority(s *server, r *call, grants []*call) {
 		f.cite(g.returned, "%s gets %s's vote for term %d.", s.name, g.to.name, term)
 	}
 	hint := "Count each server's vote once, start a new count for each election, and require more than half of all servers."
-	if late := c.lateGrant(s, term, campaign.Moment); late != nil {
-		f.cite(late.replied, "%s grants %s its vote in term %d, and the reply is delayed.", late.to.name, s.name, late.rpc.Term)
-		f.cite(late.returned, "%s gets that reply from %s, which is for term %d and not %d.", s.name, late.to.name, late.rpc.Term, term)
+	late := c.lateGrants(s, term)
+	for i, r := range late[:min(len(late), size/2-len(grants))] {
+		if i == 0 {
+			f.cite(r.replied, "%s grants %s its vote in term %d, and the reply is delayed.", r.to.name, s.name, r.rpc.Term)
+		}
+		f.cite(r.returned, "%s gets a vote from %s, which is for term %d and not %d.", s.name, r.to.name, r.rpc.Term, term)
 		hint = "It counted a late reply from an earlier election. After Call returns, ignore the reply unless currentTerm is still the request's term."
 	}
-	f.advise(s.places[event.RolePart], "changed its role last", hint)
+	f.advise(s.places[event.RolePart], "set its role", hint)
 }
 
 // explainUnelected is for a server that sends a leader's request in a term in which it was no candidate.
