@@ -10,7 +10,6 @@ import (
 	"path"
 	"path/filepath"
 	"runtime"
-	"slices"
 	"strconv"
 	"strings"
 
@@ -35,8 +34,7 @@ type gradeOptions struct {
 
 	perStudent bool
 	file       string // the one to grade among a student's files
-	gradescope string // the path of results.json
-	visibility string
+	gradescopeFlags
 }
 
 // grade defines the command that grades submissions.
@@ -54,8 +52,7 @@ func (m *Main) grade() (*flag.FlagSet, cli.Action) {
 	limitFlags(flags, &o.limits)
 	flags.BoolVar(&o.perStudent, "per-student", false, "")
 	flags.StringVar(&o.file, "file", "", "")
-	flags.StringVar(&o.gradescope, "gradescope", "", "FILE")
-	flags.StringVar(&o.visibility, "visibility", "", strings.Join(grading.Visibilities, "|"))
+	o.gradescopeFlags.define(flags)
 	return flags, func(ctx context.Context, args []string) int {
 		if child.Is() {
 			return grading.Serve(m.Stdin, m.Stdout, m.protocol)
@@ -114,7 +111,6 @@ func (m *Main) grade() (*flag.FlagSet, cli.Action) {
 			return graded(m.gradeAssignment(ctx, g, archive, args[1], o))
 		}
 		if o.gradescope != "" { // the status is the autograder's, and the file has the student's result
-			o.visibility = cmp.Or(o.visibility, "after_due_date")
 			return graded(outcome.Passed, m.gradeForGradescope(ctx, g, w, args[1], o))
 		}
 		return graded(m.gradeClass(ctx, g, w, args[1], o))
@@ -133,14 +129,13 @@ func (m *Main) graded(ctx context.Context, result outcome.Kind, err error) int {
 }
 
 func (o *gradeOptions) check(design bool) error {
+	if err := o.gradescopeFlags.check(); err != nil {
+		return err
+	}
 	_, badPattern := path.Match(o.file, "")
 	switch {
 	case badPattern != nil:
 		return fmt.Errorf("--file %s: expected a name such as echo.py, src/echo.py or 'lab1*.py'", o.file)
-	case o.visibility != "" && o.gradescope == "":
-		return errors.New("--visibility needs --gradescope")
-	case o.visibility != "" && !slices.Contains(grading.Visibilities, o.visibility):
-		return fmt.Errorf("--visibility %s: expected one of %s", o.visibility, strings.Join(grading.Visibilities, ", "))
 	case o.gradescope != "" && (o.out != "" || o.perStudent):
 		return errors.New("--gradescope grades one student and writes one file; leave out --out and --per-student")
 	case o.gradescope != "" && o.secret == "" && !design:

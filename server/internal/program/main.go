@@ -41,6 +41,7 @@ func New() *Main {
 		{Name: "lesson", Prepare: m.lesson},
 		{Name: "grade", Prepare: m.grade},
 		{Name: "test", Prepare: m.testNode, PassesArguments: true},
+		{Name: "gotest", Prepare: m.testCourse},
 		{Name: "init", Prepare: m.initTests},
 		{Name: "licenses", Prepare: m.licenses},
 		{Name: "unpack", Prepare: m.unpack},

@@ -103,8 +103,11 @@ func hashFile(path string) (string, error) {
 }
 
 // prune removes all but the cacheMax newest entries in dir.
-func prune(dir string) error {
-	files, err := filepath.Glob(filepath.Join(dir, "[0-9a-f]*"))
+func prune(dir string) error { return keepNewest(dir, "[0-9a-f]*", cacheMax) }
+
+// keepNewest removes all but the n newest of the entries in dir that match a pattern.
+func keepNewest(dir, pattern string, n int) error {
+	files, err := filepath.Glob(filepath.Join(dir, pattern))
 	if err != nil {
 		return err
 	}
@@ -115,7 +118,7 @@ func prune(dir string) error {
 		}
 	}
 	slices.SortFunc(files, func(a, b string) int { return built[b].Compare(built[a]) })
-	for _, file := range files[min(len(files), cacheMax):] {
+	for _, file := range files[min(len(files), n):] {
 		err = errors.Join(err, os.RemoveAll(file))
 	}
 	return err

@@ -2,10 +2,8 @@ package program
 
 import (
 	"context"
-	"errors"
 	"flag"
 	"fmt"
-	"strings"
 
 	"quorumlab/protocols/maelstrom"
 	"quorumlab/server/cli"
@@ -27,14 +25,8 @@ func (m *Main) testNode() (*flag.FlagSet, cli.Action) {
 		}
 		result, err := maelstrom.Test(ctx, options)
 		status.clear()
-		switch {
-		case ctx.Err() != nil:
-			return m.Fail("test", errors.New("interrupted"))
-		case err != nil && strings.HasPrefix(err.Error(), "-"): // it names a flag
-			return m.Usage("test", "%v", err)
-		case err != nil:
-			fmt.Fprintf(m.Stderr, "%s test: %v\n", m.Name, err)
-			return cli.ExitUsage
+		if err != nil || ctx.Err() != nil {
+			return m.notTested(ctx, "test", err)
 		}
 		for _, arg := range args {
 			if flags.Lookup(arg) != nil {

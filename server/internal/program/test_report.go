@@ -1,9 +1,7 @@
 package program
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -12,7 +10,6 @@ import (
 	"strings"
 
 	"quorumlab/protocols/maelstrom"
-	"quorumlab/server/cli"
 )
 
 // A testReport is a result, with the files that were saved.
@@ -36,10 +33,7 @@ func (m *Main) reportTest(ctx context.Context, f *testFlags, result *maelstrom.R
 	var err error
 	switch f.format {
 	case "json":
-		encoder := json.NewEncoder(m.Stdout)
-		encoder.SetIndent("", "  ")
-		encoder.SetEscapeHTML(false)
-		err = encoder.Encode(r)
+		err = writeJSON(m.Stdout, r)
 	case "html":
 		fmt.Fprint(m.Stderr, r.text())
 		_, err = m.Stdout.Write(page)
@@ -47,18 +41,6 @@ func (m *Main) reportTest(ctx context.Context, f *testFlags, result *maelstrom.R
 		_, err = io.WriteString(m.Stdout, r.text())
 	}
 	return errors.Join(pageErr, saveErr, err)
-}
-
-// playerPage returns what the command run prints for a recording with --format html.
-func (m *Main) playerPage(ctx context.Context, recording string) ([]byte, error) {
-	var page, problem bytes.Buffer
-	player := m.Main
-	player.Stdin, player.Stdout, player.Stderr = strings.NewReader(recording), &page, &problem
-	status := player.Run(ctx, []string{"run", "-", "--format", "html"}) // 1 and 3 repeat the verdict
-	if status == cli.ExitUsage || page.Len() == 0 {
-		return nil, fmt.Errorf("cannot make the player's page: %s", bytes.TrimSpace(problem.Bytes()))
-	}
-	return page.Bytes(), nil
 }
 
 // save writes the recording, and the player's page beside it if there is one. By default they go below store, as Maelstrom's
@@ -95,7 +77,7 @@ func (r *testReport) fileName() string {
 
 func (r *testReport) text() string {
 	var b strings.Builder
-	fmt.Fprintf(&b, "%s: %s in %s time, %s\n", strings.ToUpper(string(r.Outcome)), r.Workload, r.Time, r.extent())
+	fmt.Fprintf(&b, "%s: %s in %s time, %s\n", heading(r.Outcome), r.Workload, r.Time, r.extent())
 	if r.Finding != nil {
 		writeFinding(&b, r.Finding)
 	}
@@ -114,13 +96,9 @@ func (r *testReport) text() string {
 	for _, note := range r.Notes {
 		fmt.Fprintln(&b, note)
 	}
-	if r.Page != "" {
-		fmt.Fprintf(&b, "open:   %s\n", r.Page)
-	}
-	if r.Path != "" {
-		fmt.Fprintf(&b, "saved:  %s\n", r.Path)
-	}
-	fmt.Fprintf(&b, "repeat: %s\n", r.Repeat)
+	writeLabeled(&b, "open:  ", r.Page)
+	writeLabeled(&b, "saved: ", r.Path)
+	writeLabeled(&b, "repeat:", r.Repeat)
 	if r.Time == "real" {
 		b.WriteString("        In real time the seed fixes the runner's choices, but not the timing.\n")
 	}
@@ -135,16 +113,11 @@ func (r *testReport) extent() string {
 }
 
 func writeFinding(b *strings.Builder, f *maelstrom.Finding) {
-	fmt.Fprintf(b, "\n%s%s: %s.\n", strings.ToUpper(f.Kind[:1]), f.Kind[1:], f.Text)
+	writeFacts(b, f.Kind, f.Text)
 	if f.Hint != "" {
 		fmt.Fprintln(b, f.Hint)
 	}
-	for i, line := range f.Why {
-		fmt.Fprintf(b, "  %d. %s\n", i+1, line)
-	}
-	if f.Detail != "" {
-		fmt.Fprintf(b, "\n    %s\n", strings.ReplaceAll(f.Detail, "\n", "\n    "))
-	}
+	writeEvidence(b, f.Why, f.Detail)
 }
 
 func (r *testReport) writeOthers(b *strings.Builder) {

@@ -21,16 +21,29 @@ type gradescopeResults struct {
 	TestOutputFormat string           `json:"test_output_format"`
 	TestNameFormat   string           `json:"test_name_format"`
 	StdoutVisibility string           `json:"stdout_visibility"`
-	Tests            []gradescopeTest `json:"tests"`
+	Tests            []GradescopeTest `json:"tests"`
 }
 
-type gradescopeTest struct {
+// A GradescopeTest is one line of a student's results. Its Status is "passed", "failed", or "" for neither.
+type GradescopeTest struct {
 	Name       string `json:"name"`
 	Score      int    `json:"score"`
 	MaxScore   int    `json:"max_score"`
-	Status     string `json:"status"`
+	Status     string `json:"status,omitempty"`
 	Output     string `json:"output"`
 	Visibility string `json:"visibility"`
+}
+
+// GradescopeResults returns results.json. Students always see the summary.
+func GradescopeResults(summary string, tests []GradescopeTest) []byte {
+	results := gradescopeResults{
+		Output: summary, OutputFormat: "text", TestOutputFormat: "text", TestNameFormat: "text", StdoutVisibility: "hidden", Tests: tests,
+	}
+	for _, t := range tests {
+		results.Score += t.Score
+	}
+	data, _ := json.MarshalIndent(results, "", "  ") // strings and numbers don't fail
+	return append(data, '\n')
 }
 
 // Gradescope returns a grade as results.json. It has neither the secret nor the failing runs, which would reveal seeds and private
@@ -40,16 +53,13 @@ func (g *Grader) Gradescope(grade Grade, visibility string) []byte {
 	if grade.Problem != "" {
 		summary = strings.TrimPrefix(grade.Name+": "+grade.Stopped, ": ")
 	}
-	results := gradescopeResults{
-		Score: grade.Total(), Output: strings.Join(append([]string{summary}, grade.Student.Notes...), "\n"),
-		OutputFormat: "text", TestOutputFormat: "text", TestNameFormat: "text", StdoutVisibility: "hidden",
-	}
+	var tests []GradescopeTest
 	all := grade.Results
 	for _, c := range g.unfinished(&grade) {
 		all = append(all, lab.Result{Check: &c, Status: lab.Pending, Text: grade.Stopped})
 	}
 	for i, r := range all {
-		t := gradescopeTest{Name: r.Check.Name, Score: grade.Points(i), MaxScore: r.Check.Points, Status: "failed", Output: message(r), Visibility: visibility}
+		t := GradescopeTest{Name: r.Check.Name, Score: grade.Points(i), MaxScore: r.Check.Points, Status: "failed", Output: message(r), Visibility: visibility}
 		if r.Check.Title != "" {
 			t.Name += ": " + engine.Plain(r.Check.Title)
 		}
@@ -59,10 +69,9 @@ func (g *Grader) Gradescope(grade Grade, visibility string) []byte {
 		if i == 0 {
 			t.Visibility = "visible"
 		}
-		results.Tests = append(results.Tests, t)
+		tests = append(tests, t)
 	}
-	data, _ := json.MarshalIndent(results, "", "  ") // strings and numbers don't fail
-	return append(data, '\n')
+	return GradescopeResults(strings.Join(append([]string{summary}, grade.Student.Notes...), "\n"), tests)
 }
 
 // message explains a result to its student.

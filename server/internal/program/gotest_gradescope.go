@@ -1,0 +1,46 @@
+package program
+
+import (
+	"fmt"
+	"os"
+	"slices"
+	"strings"
+
+	"quorumlab/protocols/outcome"
+	"quorumlab/server/internal/coursework/grading"
+)
+
+// writeGradescope writes results.json, with one point for each test.
+func (r *gotestReport) writeGradescope() error {
+	var tests []grading.GradescopeTest
+	for _, t := range r.Tests {
+		tests = append(tests, r.gradescopeTest(t))
+	}
+	summary := slices.Concat([]string{"The tests ran in virtual time. Each earns a point if it passes with every seed."}, r.Unchecked, r.Notes)
+	return os.WriteFile(r.flags.gradescope, grading.GradescopeResults(strings.Join(summary, "\n"), tests), 0o644)
+}
+
+func (r *gotestReport) gradescopeTest(t *reportedTest) grading.GradescopeTest {
+	g := grading.GradescopeTest{Name: t.Name, MaxScore: 1, Visibility: r.flags.when()}
+	var b strings.Builder
+	switch t.Outcome {
+	case outcome.Passed:
+		g.Score, g.Status, g.Output = 1, "passed", fmt.Sprintf("Passed with %s.", r.seeds())
+		return g
+	case outcome.Failed:
+		g.Status = "failed"
+		fmt.Fprintf(&b, "Failed with seed %d.\n", t.Run.Seed)
+	default: // Gradescope has no third status
+		g.Name += " (not checked)"
+		fmt.Fprintf(&b, "Not checked: the run with seed %d has no result, so it has no point yet. Ask your teacher to look at it.\n", t.Run.Seed)
+	}
+	r.writeRun(&b, t)
+	fmt.Fprintf(&b, "\nTo repeat it, run this in the lab's folder: %s %s", r.command, r.flags.repeatFlags(t.Name, t.Run.Seed))
+	g.Output = b.String()
+	return g
+}
+
+// writeGradescopeProblem writes results.json for a submission whose tests could not run, such as one that does not compile.
+func writeGradescopeProblem(path string, problem error) error {
+	return os.WriteFile(path, grading.GradescopeResults("No test could run: "+problem.Error(), []grading.GradescopeTest{}), 0o644)
+}
