@@ -4,7 +4,7 @@ import "slices"
 
 // edits keep every line's number.
 func edits() []edit {
-	return slices.Concat(scheduler(), randomness(), owners(), reports(), isolation())
+	return slices.Concat(scheduler(), randomness(), owners(), reports(), isolation(), gobShortcuts())
 }
 
 func scheduler() []edit {
@@ -78,5 +78,25 @@ func isolation() []edit {
 			"$0 if kernel.Dial != nil { c, err := kernel.Dial(address); conn, _ := c.(Conn); return conn, err }"},
 		{"net/dial.go", "func (lc *ListenConfig) Listen(ctx context.Context, network, address string) (Listener, error) {",
 			"$0 if kernel.Listen != nil { l, err := kernel.Listen(address); listener, _ := l.(Listener); return listener, err }"},
+	}
+}
+
+// gobShortcuts calls gob.go.txt.
+func gobShortcuts() []edit {
+	return []edit{
+		{"encoding/gob/decoder.go", "type Decoder struct {", "$0 schema *seededSchema; unfinished int"},
+		{"encoding/gob/decoder.go", "dec.wireType = make(map[typeId]*wireType)",
+			"dec.schema, dec.wireType = seededEmptySchema, seededEmptySchema.wireTypes"},
+		{"encoding/gob/decoder.go", "\twire := new(wireType)",
+			"\tunread := dec.buf.Bytes(); if dec.seededFollow(id, unread) { dec.buf.Drop(len(unread)); return };$0"},
+		{"encoding/gob/decoder.go", "dec.wireType[id] = wire", "dec.seededDefine(id, wire, unread)"},
+		{"encoding/gob/decoder.go", "\tdec.err = nil\n", "\tdec.unfinished++;$0"},
+		{"encoding/gob/decoder.go", "dec.decodeValue(id, v)", "$0; if dec.err == nil { dec.unfinished-- }"},
+		{"encoding/gob/decode.go", "dec.err = dec.getDecEnginePtr(wireId, ut)", "dec.err = dec.seededEngine(wireId, ut)"},
+		{"encoding/gob/decode.go", "dec.decodeStruct(*enginePtr, value)", "state.$0"}, // the Decoder that runs it, whichever compiled it
+
+		{"encoding/gob/type.go", "type typeInfo struct {", "$0 definition []byte"},
+		{"encoding/gob/encoder.go", "enc.encode(state.b, reflect.ValueOf(info.wire), wireTypeUserInfo)", "enc.seededDescribe(state.b, info)"},
+		{"encoding/gob/encode.go", "encSliceHelper[t.Elem().Kind()]", "seededLogHelper(t.Elem(), $0)"},
 	}
 }

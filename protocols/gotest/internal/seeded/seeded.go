@@ -3,6 +3,7 @@
 // A program that is built with it, and with [Tags], has one processor and no preemption. Its seed decides which runnable goroutine is
 // next, select, the order of maps, math/rand and crypto/rand. The clock jumps to the next timer when nothing can run. Unlike
 // testing/synctest, that works while a mutex is held across a sleep, and repeats exactly. Sockets and child processes are refused.
+// Package gob, where the labs would spend most of their time, gets caches that depend on that one processor.
 //
 // The overlay adds a few words to some lines of the standard library, found by their text. So it belongs to one release of Go: for a new
 // one, read each edited function again, and then change [Release].
@@ -28,11 +29,14 @@ const Tags = "faketime,netgo"
 
 // Env is what the program's environment must have.
 func Env() []string {
-	return []string{"GOMAXPROCS=1", "GOGC=off", "GOMEMLIMIT=off", "GODEBUG=asyncpreemptoff=1", "GOTRACEBACK=single"}
+	return []string{"GOMAXPROCS=1", "GOGC=off", "GOMEMLIMIT=off", "GODEBUG=asyncpreemptoff=1,adaptivestackstart=0", "GOTRACEBACK=single"}
 }
 
 //go:embed runtime.go.txt
 var runtimeFile string
+
+//go:embed gob.go.txt
+var gobFile string
 
 // An edit replaces the only occurrence of a text in a file below GOROOT/src. In the replacement, $0 stands for that text.
 type edit struct{ file, text, replacement string }
@@ -43,7 +47,7 @@ func Overlay(goRoot string) (gocmd.Overlay, error) {
 	if err != nil {
 		return nil, err
 	}
-	files["runtime/seeded.go"] = runtimeFile
+	files["runtime/seeded.go"], files["encoding/gob/seeded.go"] = runtimeFile, gobFile
 	for _, e := range edits() {
 		if files[e.file] == "" {
 			source, err := os.ReadFile(filepath.Join(goRoot, "src", e.file))
