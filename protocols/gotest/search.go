@@ -28,13 +28,18 @@ type search struct {
 	cancel   map[int]context.CancelFunc
 }
 
-func (t *tester) search(ctx context.Context) (*Result, error) {
+func (t *tester) newSearch() *search {
 	n := len(t.names)
 	s := &search{tester: t, result: &Result{Outcome: outcome.Passed, FirstSeed: t.Seed}, shown: make([]*attempt, n),
 		finished: map[int]*attempt{}, lastOf: slices.Repeat([]int{math.MaxInt}, n), cancel: map[int]context.CancelFunc{}}
 	for _, name := range t.names {
 		s.result.Tests = append(s.result.Tests, TestResult{Name: name, Outcome: outcome.NotChecked})
 	}
+	return s
+}
+
+func (t *tester) search(ctx context.Context) (*Result, error) {
+	s := t.newSearch()
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)
 	var workers sync.WaitGroup
@@ -94,18 +99,22 @@ func (s *search) put(number int, a *attempt) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.finished[number] = a
-	// A test that reaches a limit would reach it with most seeds, so it is not tried again. But the others go on.
-	for test := range s.lastOf {
-		if a != nil && a.outcome != outcome.Passed && (test == number%len(s.names) || a.outcome == outcome.Failed && !s.All) {
-			s.lastOf[test] = min(s.lastOf[test], number)
-		}
+	// A test that reaches a limit would reach it with most seeds, so it is not tried again either.
+	if test := number % len(s.names); a != nil && a.outcome != outcome.Passed {
+		s.lastOf[test] = min(s.lastOf[test], number)
 	}
+	s.countFinished()
 	for running, cancel := range s.cancel {
 		if running == number || !s.needed(running) {
 			cancel()
 			delete(s.cancel, running)
 		}
 	}
+}
+
+// countFinished counts the runs whose turn has come. Only now may a failure stop the other tests: an earlier run of its own test could
+// have reached a limit, and made it unnecessary.
+func (s *search) countFinished() {
 	for {
 		a, ok := s.finished[s.counted]
 		if !ok {
@@ -113,6 +122,9 @@ func (s *search) put(number int, a *attempt) {
 		}
 		if a != nil && s.needed(s.counted) {
 			s.count(s.counted%len(s.names), a)
+			if a.outcome == outcome.Failed && !s.All {
+				s.lastOf = slices.Repeat([]int{s.counted}, len(s.names))
+			}
 		}
 		delete(s.finished, s.counted)
 		s.counted++
