@@ -20,6 +20,7 @@ import (
 type tester struct {
 	Options
 	temp, binary string
+	env          []string // of each run
 	names        []string // of the selected tests
 }
 
@@ -29,13 +30,13 @@ func Test(ctx context.Context, o Options) (*Result, error) {
 	if err := o.complete(); err != nil {
 		return nil, err
 	}
-	temp, err := os.MkdirTemp("", "quorumlab-gotest-")
+	temp, remove, err := makeTemp()
 	if err != nil {
 		return nil, err
 	}
-	defer os.RemoveAll(temp)
+	defer remove()
 
-	t := &tester{Options: o, temp: temp}
+	t := &tester{Options: o, temp: temp, env: os.Environ()}
 	t.Progress("building " + o.Dir + "; the first time, this takes up to a minute")
 	if t.binary, err = checkout.Build(ctx, o.Dir, temp); err != nil {
 		return nil, err

@@ -50,7 +50,7 @@ func (t *tester) execute(ctx context.Context, seed uint64, args ...string) (*pro
 	var stderr bytes.Buffer
 	cmd := exec.CommandContext(limited, t.binary, args...)
 	cmd.Dir, cmd.Stderr, cmd.ExtraFiles = workDir, &stderr, []*os.File{events}
-	cmd.Env = slices.Concat(os.Environ(), seeded.Env(), []string{"PWD=" + workDir, "TMPDIR=" + dir,
+	cmd.Env = slices.Concat(t.env, seeded.Env(), []string{"PWD=" + workDir, "TMPDIR=" + dir,
 		fmt.Sprintf("%s=%d", kernel.SeedVariable, seed), fmt.Sprintf("%s=%d", kernel.CPULimitVariable, t.CPULimit/time.Second)})
 	err = cmd.Run()
 	if _, ran := errors.AsType[*exec.ExitError](err); ctx.Err() != nil || err != nil && !ran {

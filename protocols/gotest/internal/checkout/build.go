@@ -12,6 +12,7 @@ import (
 
 	"quorumlab/protocols/gotest/internal/instrument"
 	"quorumlab/protocols/gotest/internal/seeded"
+	"quorumlab/protocols/internal/gocmd"
 )
 
 // sources are the checkout's own files that a test binary is made of.
@@ -22,7 +23,7 @@ type sources struct {
 }
 
 func (c *checkout) build(ctx context.Context) (string, error) {
-	overlay, err := seeded.Overlay(c.goRoot)
+	library, err := seeded.Overlay(c.goRoot)
 	if err != nil {
 		return "", wrongRelease("this one differs from it: " + err.Error())
 	}
@@ -34,6 +35,7 @@ func (c *checkout) build(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	overlay := maps.Clone(library)
 	var hooked []string
 	for path, f := range s.files {
 		if f == nil {
@@ -54,21 +56,26 @@ func (c *checkout) build(ctx context.Context) (string, error) {
 	if err := c.checkEdition(hooked); err != nil && !s.broken {
 		return "", err
 	}
-	flag, err := overlay.Write(c.temp)
-	if err != nil {
-		return "", err
-	}
 	binary := filepath.Join(c.temp, "test")
-	err = c.goCommand.Compile(ctx, binary, ".", "test", "-c", "-vet=off", "-tags="+seeded.Tags, "-gcflags=all=-dwarf=false", "-ldflags=-s -w", flag)
+	err = c.compile(ctx, binary, overlay)
 	if err != nil && ctx.Err() == nil {
-		return "", c.explain(ctx, err)
+		return "", c.explain(ctx, library, err)
 	}
 	return binary, err
 }
 
-// explain returns the compiler's errors for the source as it is. If there are none, the hooks do not fit it.
-func (c *checkout) explain(ctx context.Context, withHooks error) error {
-	if err := c.goCommand.Compile(ctx, os.DevNull, ".", "test", "-c", "-vet=off"); err != nil {
+func (c *checkout) compile(ctx context.Context, binary string, overlay gocmd.Overlay) error {
+	flag, err := overlay.Write(c.temp)
+	if err != nil {
+		return err
+	}
+	return c.goCommand.Compile(ctx, binary, ".", "test", "-c", "-vet=off", "-tags="+seeded.Tags, "-gcflags=all=-dwarf=false", "-ldflags=-s -w", flag)
+}
+
+// explain returns the compiler's errors for the source as it is. If there are none, the hooks do not fit it. The seeded library has
+// just been compiled, and the ordinary one may not be.
+func (c *checkout) explain(ctx context.Context, library gocmd.Overlay, withHooks error) error {
+	if err := c.compile(ctx, os.DevNull, library); err != nil {
 		return err
 	}
 	return fmt.Errorf("%s builds, but not with Quorumlab's hooks in it; if you changed labrpc or the tester, restore the course's files:\n%s",

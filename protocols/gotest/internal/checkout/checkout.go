@@ -62,8 +62,8 @@ func open(ctx context.Context, dir, temp string) (*checkout, error) {
 		return nil, fmt.Errorf("%s has no Go tests; name the folder of a lab, such as %s", dir, suggestion(dir))
 	}
 	c := &checkout{dir: absolute, name: p.Name, temp: temp}
-	// These flags replace the user's, which could update go.mod.
-	c.goCommand = gocmd.Go{Dir: absolute, Env: os.Environ()}.With("GOFLAGS=-buildvcs=false", "CGO_ENABLED=0",
+	// These flags replace the user's, which could update go.mod. A go command that is killed leaves its work in GOTMPDIR.
+	c.goCommand = gocmd.Go{Dir: absolute, Env: os.Environ()}.With("GOFLAGS=-buildvcs=false", "CGO_ENABLED=0", "GOTMPDIR="+temp,
 		"GOOS="+runtime.GOOS, "GOARCH="+runtime.GOARCH)
 	if c.goCommand, c.goRoot, err = c.goCommand.ReplaceableRoot(ctx, temp); err != nil {
 		return nil, err
