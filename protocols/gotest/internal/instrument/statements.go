@@ -32,11 +32,12 @@ func (f *File) hookStatements(fn *ast.FuncDecl) {
 			}
 		}
 	}
+	state := f.stateVariables(fn)
 	for _, s := range slices.Concat(lists...) {
 		f.hookLoop(s, jumpsTo)
 		f.hookLock(s)
 		if f.syntax.Name.Name == "raft" {
-			f.hookChange(fn, s)
+			f.hookChange(s, state)
 		}
 	}
 }
@@ -73,7 +74,24 @@ func (f *File) hookLock(s ast.Stmt) {
 	}
 }
 
-func (f *File) hookChange(fn *ast.FuncDecl, s ast.Stmt) {
+// stateVariables returns the names by which a function may reach Raft's state: rf, its receiver, and pointers to their fields.
+func (f *File) stateVariables(fn *ast.FuncDecl) map[string]bool {
+	names := map[string]bool{"rf": true}
+	for _, receiver := range f.variables(fn.Recv) {
+		names[receiver.name] = receiver.named()
+	}
+	for node := range ast.Preorder(fn.Body) {
+		if s, ok := node.(*ast.AssignStmt); ok && s.Tok == token.DEFINE {
+			if address, ok := s.Rhs[0].(*ast.UnaryExpr); ok && address.Op == token.AND {
+				root, _ := assigned(address.X)
+				names[f.source(s.Lhs[0])] = names[root]
+			}
+		}
+	}
+	return names
+}
+
+func (f *File) hookChange(s ast.Stmt, state map[string]bool) {
 	var targets []ast.Expr
 	switch s := s.(type) {
 	case *ast.SendStmt:
@@ -85,8 +103,7 @@ func (f *File) hookChange(fn *ast.FuncDecl, s ast.Stmt) {
 	}
 	for _, target := range targets {
 		root, field := assigned(target)
-		isState := root == "rf" || fn.Recv != nil && root == f.variables(fn.Recv)[0].name
-		if part, ok := inspect.PartOf(field); ok && isState {
+		if part, ok := inspect.PartOf(field); ok && state[root] {
 			f.insert(s.Pos(), "qlhooks.Assigns(%d, %s);", part, f.place(s.Pos()))
 		}
 	}
