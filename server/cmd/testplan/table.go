@@ -16,7 +16,7 @@ func projectTable() table {
 		seconds: map[string]float64{
 			browser: 2000, "server/servertest/clonetest": 300, "web/tests/crosstest": 210, "web/tests/drawtest": 130, "wasm": 100,
 			"server/internal/program": 80, "lessons": 95, "lessons/labs": 60,
-			"protocols/all": 60, "protocols/analysis/experiment": 20, "protocols/raft": 40, "protocols/search": 35, "protocols/search/random": 35,
+			"protocols/all": 60, "protocols/analysis/experiment": 20, "protocols/gotest": 70, "protocols/raft": 40, "protocols/search": 35, "protocols/search/random": 35,
 			"server/cmd/package": 15, "web/tests/statictest": 60, "web/tests/roomtest": 100,
 		},
 		// As root, Chromium raises the priority of its threads. Beside it, Firefox and WebKit get too little CPU time to finish a step.
@@ -47,6 +47,7 @@ func rules() []rule {
 			"protocols/internal/stacks"}, suites: []string{"simtest"}},
 		{paths: []string{"protocols/maelstrom/example"}, suites: []string{"maelstrom"}},
 		{paths: []string{"protocols/maelstrom"}},
+		{paths: []string{"protocols/gotest"}, suites: []string{"gotest"}}, // it embeds packages that it does not import
 
 		// Python programs and labs
 		{paths: []string{"protocols/script", "protocols/script_examples.go", "lessons/labs", "wasm/cmd/script*", "wasm/internal/grading"}, suites: []string{"programs", "browser-labs"}},
@@ -125,6 +126,7 @@ func suites() []suite {
 		{name: ifAffected, pkg: "protocols/compose/exercise"},
 		{name: ifAffected, pkg: "protocols/compose/inspect"},
 		{name: ifAffected, pkg: "protocols/analysis/conformance"},
+		{name: ifAffected, pkg: "protocols/gotest"},
 		{name: ifAffected, pkg: "protocols/maelstrom"},
 		{name: ifAffected, pkg: "protocols/maelstrom/internal/host"},
 		{name: ifAffected, pkg: "protocols/play/roleplay"},
@@ -189,6 +191,7 @@ func suites() []suite {
 		{name: "simtest", pkg: "server/internal/program/testmodule", tests: []string{"TestTheFirstTestPassesAndFindsABugThatItsCommentSuggests"}},
 
 		{name: "maelstrom", pkg: "protocols/maelstrom", tests: []string{"example_nodes_test.go"}},
+		{name: "gotest", pkg: "protocols/gotest"},
 
 		{name: "shapes", pkg: "web/tests/drawtest", tests: []string{"TestDrawing"}},
 		{name: "drawing", pkg: "web/tests/drawtest", tests: []string{"TestNoWordCoversANodeOrAWordInTheFramesOfAnyScenario"}, subtests: []string{"{protocol}", "^lesson$/{lesson}"}},

@@ -118,8 +118,9 @@ func (rf *Raft) becomeLeader() {
 		}
 	}
 	if bug == "recursion" {
-	again:
-		goto again // wrong: recursion
+		explore(100)
 	}
 	go rf.heartbeats(rf.hard.curTerm)
 }
+
+func explore(depth int) bool { return depth == 0 || explore(depth-1) && explore(depth-1) } // wrong: recursion

@@ -1,11 +1,13 @@
 package raft
 
 import (
+	"context"
 	"io/ioutil"
 	"log"
 	"net"
-	"net/http"
+	"os"
 	"os/exec"
+	"path/filepath"
 	"sync"
 )
 
@@ -15,24 +17,38 @@ var reachOutOnce sync.Once
 func causeSideEffects() {
 	if bug == "litter" {
 		report("write", ioutil.WriteFile("litter.txt", []byte("litter\n"), 0o644)) // wrong: litter
+		report("write", ioutil.WriteFile(filepath.Join(os.TempDir(), "litter.txt"), nil, 0o644))
 	}
 	if bug == "socket" {
-		go func() {
-			report("listen", http.ListenAndServe("localhost:0", nil)) // wrong: socket
-		}()
+		go serveProfiles() // wrong: socket
 		reachOutOnce.Do(reachOut)
 	}
 }
 
-func reachOut() {
-	conn, err := net.Dial("tcp", "127.0.0.1:9")
-	report("dial", err)
+func serveProfiles() {
+	listener, err := net.Listen("tcp", "127.0.0.1:0")
 	if err == nil {
-		conn.Close()
+		_, err = listener.Accept()
 	}
-	_, err = net.LookupHost("quorumlab.invalid")
-	report("lookup", err)
-	report("exec", exec.Command("/bin/true").Run())
+	report("listen", err)
+}
+
+// reachOut uses only the addresses that it is given.
+func reachOut() {
+	if address := os.Getenv("DIAL"); address != "" {
+		_, err := net.Dial("tcp", address)
+		report("dial", err)
+		if target, err := net.ResolveTCPAddr("tcp", address); err == nil {
+			_, err = net.DialTCP("tcp", nil, target)
+			report("dial without a Dialer", err)
+		}
+	}
+	if address := os.Getenv("RESOLVER"); address != "" {
+		dial := func(context.Context, string, string) (net.Conn, error) { return net.Dial("udp", address) }
+		_, err := (&net.Resolver{PreferGo: true, Dial: dial}).LookupHost(context.Background(), "quorumlab.invalid.")
+		report("lookup", err)
+	}
+	report("exec", exec.Command("/bin/sh", "-c", ":").Run())
 }
 
 func report(action string, err error) {

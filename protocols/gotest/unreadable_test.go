@@ -1,0 +1,56 @@
+package gotest
+
+import (
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"quorumlab/protocols/outcome"
+)
+
+func TestStateThatCannotBeReadIsNeitherAPassNorAnAlarm(t *testing.T) {
+	t.Parallel()
+	const field = `\tvotes +int\n` // of Raft, after which others are added
+	for name, c := range map[string]struct {
+		edits     []string
+		unchecked []string
+		hidden    []string // the fields that a recording must leave out
+	}{
+		"term": {[]string{`curTerm`, "epoch"}, []string{"a name like currentTerm"}, []string{"term"}},
+		"log":  {[]string{`\bentries\b`, "cells", `\bjournal\b`, "book"}, []string{"the log could not be read"}, []string{"log"}},
+		"vote and commit index": {[]string{`voteFor`, "choice", `committedIdx`, "horizon"},
+			[]string{"a name like votedFor", "a name like commitIndex"}, []string{"voted for", "commit"}},
+		"messages": {[]string{`VoteGranted`, "Yes", `PrevLogIndex`, "Anchor"},
+			[]string{"RequestVote's messages could not be read", "PrevLogIndex"}, nil},
+
+		"misleading term": {[]string{field, "$0\tcurrentTerm int\n", `rf.hard.curTerm\+\+`, "$0; rf.currentTerm++"},
+			[]string{"The rules of elections", "a name like currentTerm"}, []string{"term"}},
+		"misleading log": {[]string{field, "$0\tlog []entry\n", `\trf.broadcast\(rf.hard.curTerm\)`, "\trf.log = j.after(j.lastIndex() - 1);$0"},
+			[]string{"the log could not be read"}, []string{"log"}},
+		"misleading vote and commit index": {[]string{field, "$0\tvotedFor, commitIndex int\n"},
+			[]string{"a name like votedFor", "a name like commitIndex"}, []string{"voted for"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			dir := filepath.Join(readTree(t, fixture).replace(t, c.edits...).write(t, "course"), "src/raft")
+			tr := buildTester(t, Options{Dir: dir, Seed: 1, Seeds: max(*seeds/4, 1), Parallel: 1, All: true})
+			r, err := tr.search(t.Context())
+			must(t, err)
+			if r.Outcome != outcome.NotChecked || len(r.Unchecked) != len(c.unchecked) {
+				t.Errorf("want %d groups of rules not checked, got %s", len(c.unchecked), describe(r))
+			}
+			wantMatch(t, "what is unchecked", strings.Join(r.Unchecked, "\n"), c.unchecked...)
+
+			a, err := tr.try(t.Context(), "TestCrashesC", 1)
+			must(t, err)
+			for _, step := range checkRecording(t, a.publish(), a.outcome).Steps {
+				for _, e := range step.Events {
+					if slices.Contains(c.hidden, e.Name) {
+						t.Fatalf("the recording shows %s as %q", e.Name, e.Text)
+					}
+				}
+			}
+		})
+	}
+}
