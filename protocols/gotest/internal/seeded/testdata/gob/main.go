@@ -198,9 +198,11 @@ func decode(log io.Writer, decoder *gob.Decoder, sent any, family []any) (ok boo
 	if oneIn(3) {
 		sent = pick(family)
 	}
-	target := generate(sent, pick([]int{0, 0, 3})).Addr()
+	target := generate(sent, pick([]int{0, 0, 3}))
 	if oneIn(10) {
 		target = reflect.Value{}
+	} else if oneIn(2) {
+		target = target.Addr() // which has an engine of its own
 	}
 	err := decoder.DecodeValue(target)
 	fmt.Fprintln(log, err, dump(target))
