@@ -11,7 +11,7 @@ import (
 // engineBenchmarks need no browser.
 func engineBenchmarks(t *goTests) []benchmark {
 	return []benchmark{{"kernel", t.kernel}, {"native-search", t.search}, {"native-python", t.python}, {"native-seeds", t.seeds},
-		{"simtest", t.simtest}, {"maelstrom", t.maelstrom}}
+		{"simtest", t.simtest}, {"maelstrom", t.maelstrom}, {"gotest", t.courseTests}}
 }
 
 // kernel compares the simulator with a bare loop over etcd/raft.
@@ -84,6 +84,18 @@ func (t *goTests) simtest() ([]result, error) {
 		c.restate(speed("that store in exact mode", "ExactRaft"), 0.066),
 		[]result{speed("an HTTP saga", "HTTP"), speed("that saga in exact mode", "ExactHTTP")},
 	), err
+}
+
+// courseTests compares `quorumlab gotest` with the same tests in real time.
+func (t *goTests) courseTests() ([]result, error) {
+	m, err := t.run(goRun{pkg: "protocols/gotest", benchmarks: []string{"AgainstRealTime"}})
+	return []result{
+		{name: "`quorumlab gotest`: the fixture's Raft suite", value: m.get("AgainstRealTime cpu-s/suite"), unit: "CPU s"},
+		{name: "`quorumlab gotest`: runs per CPU second ÷ in real time", value: m.get("AgainstRealTime x-cpu"),
+			goal: 2, higherIsBetter: true, gate: noisyGate},
+		{name: "`quorumlab gotest`: a suite's elapsed time in real time ÷ here", value: m.get("AgainstRealTime x-elapsed"),
+			goal: 20, higherIsBetter: true}, // not gated, because it depends on the idle cores
+	}, err
 }
 
 // scalingBenchmarks has one benchmark for each engine, so that only an engine that seems to have regressed is run again.
