@@ -63,6 +63,8 @@ func TestCompletionOffersWhatFitsAtTheCursor(t *testing.T) {
 		"room join ":                           "",
 		"room open mute":                       "mutex/",
 		"lesson check ":                        ":dirs",
+		"gotest ":                              ":dirs",
+		"gotest raft -format ":                 "json text",
 		"init ":                                ":dirs",
 		"grade at-m":                           "at-most-once-rpc",
 		"grade ./":                             ":files",

@@ -15,6 +15,7 @@ const manualQueries = `
 	systemd               /docs/hosting#
 	embed attributes      /docs/embedding#attributes
 	release grades        /docs/teaching#
+	6.5840                /docs/gotest
 	changelog             /docs/changelog
 	what's new            /docs/changelog
 	language reference    /docs/python

@@ -38,6 +38,7 @@ func (f *gotestFlags) define(flags *flag.FlagSet) {
 	flags.StringVar(&f.out, "out", "", "DIR")
 	f.gradescopeFlags.define(flags)
 	flags.BoolVar(&f.race, "race", false, "")
+	flags.Bool("failfast", false, "")
 	flags.StringVar(&f.timeout, "timeout", "", "")
 }
 

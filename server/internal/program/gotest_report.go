@@ -193,7 +193,7 @@ func (r *gotestReport) writeSummary(b *strings.Builder) {
 	}
 	if n.failed == 0 {
 		virtual := time.Duration(r.VirtualSeconds * float64(time.Second)).Round(time.Second / 10)
-		fmt.Fprintf(b, "The runs took %.1fs of CPU time for %s of virtual time.\n", r.CPUSeconds, virtual)
+		fmt.Fprintf(b, "The runs took %.2fs of CPU time for %s of virtual time.\n", r.CPUSeconds, virtual)
 		b.WriteString("Data races don't show here, so run `go test -race` too.\n")
 	}
 	if r.flags.gradescope != "" {
@@ -217,10 +217,15 @@ func (r *gotestReport) verdict(n tally) string {
 	}
 	add(n.failed, "failed")
 	add(n.notChecked, "not checked")
-	add(n.passed, "passed")
+	stopped := n.failed > 0 && len(r.Tests) > 1 && !r.flags.All
+	if stopped {
+		add(n.passed, "passed so far")
+	} else {
+		add(n.passed, "passed")
+	}
 	add(n.notReached, "not reached")
 	text := fmt.Sprintf("%s, with %s: %s.", tests, r.seeds(), strings.Join(parts, ", "))
-	if n.failed > 0 && len(r.Tests) > 1 && !r.flags.All {
+	if stopped {
 		text += " To go on after a failure, add -all."
 	}
 	return text

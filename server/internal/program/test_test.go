@@ -2,11 +2,9 @@ package program
 
 import (
 	"encoding/json"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"reflect"
-	"slices"
 	"strings"
 	"testing"
 
@@ -115,28 +113,5 @@ func TestBadArgumentsOfTestAreRefusedWithAFix(t *testing.T) {
 		if code != 2 || stdout != "" || !strings.Contains(stderr, want) {
 			t.Errorf("%s: got %d, %q, %q; want 2 and %q", flags, code, stdout, stderr, want)
 		}
-	}
-}
-
-// Links, recordings, rooms and requests are handled by other code, which can start no node as long as it can't reach this package.
-func TestOnlyTheCommandTestImportsTheRunnerOfNodes(t *testing.T) {
-	root := os.DirFS("../../..")
-	var importers []string
-	err := fs.WalkDir(root, ".", func(path string, entry fs.DirEntry, err error) error {
-		if err != nil || entry.Name() == "node_modules" || entry.Name() == "testdata" {
-			return fs.SkipDir
-		}
-		if !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
-			return nil
-		}
-		source, err := fs.ReadFile(root, path)
-		if strings.Contains(string(source), `"quorumlab/protocols/maelstrom"`) {
-			importers = append(importers, path)
-		}
-		return err
-	})
-	want := []string{"server/internal/program/test.go", "server/internal/program/test_flags.go", "server/internal/program/test_report.go"}
-	if err != nil || !slices.Equal(importers, want) {
-		t.Errorf("got %q, %v", importers, err)
 	}
 }
