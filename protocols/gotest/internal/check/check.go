@@ -56,6 +56,7 @@ type call struct {
 	name                              string
 	sent, received, replied, returned Moment
 	success                           bool
+	replyTerm                         int
 	voter                             logEnd // of a RequestVote's receiver, before its handler ran
 }
 
@@ -79,6 +80,8 @@ func (c *Checker) Step(number int, e *event.Event) {
 		return
 	}
 	switch e.Kind {
+	case event.Failed:
+		c.explainFailure()
 	case event.Killed:
 		s.group.killed = true
 	case event.Made:
@@ -144,7 +147,7 @@ func (c *Checker) sent(s *server, id int) {
 
 func (c *Checker) replied(s *server, id int, reply event.RPC) {
 	r := &c.calls[id]
-	r.replied, r.success = c.now, reply.Success == 1
+	r.replied, r.success, r.replyTerm = c.now, reply.Success == 1, reply.Term
 	switch {
 	case s.group == nil || s.group != r.from.group:
 	case r.rpc.Method == event.RequestVote:

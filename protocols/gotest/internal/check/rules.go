@@ -34,9 +34,12 @@ var (
 	leaderRemoved       = Rule{"leader removed its entries", "Figure 3, Leader Append-Only: a leader never overwrites or deletes entries in its log.", "replicated-log"}
 	gapAccepted         = Rule{"entries appended to a log that does not match", "Figure 2, AppendEntries, rule 2: reply false unless the log has an entry at prevLogIndex with the term prevLogTerm.", "replicated-log"}
 	wrongIndex          = Rule{"entry at the wrong index", "Figure 2, AppendEntries, rule 4: append only the entries that are not already in the log. They follow prevLogIndex.", "replicated-log"}
+	stuckRepair         = Rule{"follower never catches up", "Figure 2, rules for leaders: if AppendEntries fails because the logs differ, decrement nextIndex and retry.", "replicated-log"}
+	slowRepair          = Rule{"follower catches up too slowly", "§5.3: a rejection can name the conflicting term and its first index, so that the leader skips that term at once. The course's tests need this.", "replicated-log"}
 
 	minorityCommit = Rule{"committed without a majority", commitRule, "replicated-log"}
 	oldTermCommit  = Rule{"old entry committed by counting", commitRule, "commit-is-a-promise"}
 	followerCommit = Rule{"follower committed too far", "Figure 2, AppendEntries, rule 5: set commitIndex to the lesser of leaderCommit and the index of the last new entry.", "replicated-log"}
+	neverCommitted = Rule{"entry never committed", "Figure 2, rules for leaders: if a majority has matchIndex ≥ N, and entry N is from the current term, set commitIndex to N.", "replicated-log"}
 	leaderLacks    = Rule{"leader lacks a committed entry", "Figure 3, Leader Completeness: an entry that is committed in a term is in the log of every later leader.", "commit-is-a-promise"}
 )

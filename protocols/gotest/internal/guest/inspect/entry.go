@@ -9,7 +9,10 @@ import (
 )
 
 // An entryLayout has the fields of a log entry.
-type entryLayout struct{ term, index, command field }
+type entryLayout struct {
+	term, index, command field
+	plain                bool // it is a struct that has an int for the term, and the command, as its own fields
+}
 
 // findLog looks for a slice of entries.
 func findLog(among []candidate) (log field, layout entryLayout) {
@@ -19,9 +22,7 @@ func findLog(among []candidate) (log field, layout entryLayout) {
 	log = logNames.find(among, isLog)
 	for _, c := range among {
 		if reflect.DeepEqual(c.field, log) {
-			fields := candidates(indirect(c.typ).Elem())
-			isCommand := func(t reflect.Type) bool { return t.Kind() == reflect.Interface }
-			layout = entryLayout{entryTermNames.find(fields, isInt), entryIndexNames.find(fields, isInt), anyName.find(fields, isCommand)}
+			layout = newEntryLayout(indirect(c.typ).Elem())
 		}
 	}
 	return log, layout
@@ -29,7 +30,18 @@ func findLog(among []candidate) (log field, layout entryLayout) {
 
 var anyName = names(``)
 
+func newEntryLayout(t reflect.Type) entryLayout {
+	fields := candidates(t)
+	isCommand := func(t reflect.Type) bool { return t.Kind() == reflect.Interface }
+	l := entryLayout{term: entryTermNames.find(fields, isInt), index: entryIndexNames.find(fields, isInt), command: anyName.find(fields, isCommand)}
+	l.plain = t.Kind() == reflect.Struct && len(l.term) == 1 && len(l.command) == 1 && t.Field(l.term[0]).Type.Kind() == reflect.Int
+	return l
+}
+
 func (l *entryLayout) read(entry reflect.Value) event.Entry {
+	if l.plain { // a whole log is read at each change, so this is worth a short cut
+		return event.Entry{Term: int(entry.Field(l.term[0]).Int()), Command: Hash(entry.Field(l.command[0]))}
+	}
 	return event.Entry{Term: l.term.int(entry), Command: Hash(l.command.of(entry))}
 }
 
