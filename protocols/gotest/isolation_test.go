@@ -11,6 +11,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"sync"
@@ -75,10 +76,10 @@ func leftovers(t *testing.T, temp string) (all []string) {
 	return all
 }
 
-// await fails a test unless a condition comes true within a minute.
+// await fails a test unless a condition comes true long before a run would reach its CPU limit.
 func await(t *testing.T, condition func() bool, failure func() any) {
 	t.Helper()
-	for deadline := time.Now().Add(time.Minute); !condition(); time.Sleep(10 * time.Millisecond) {
+	for deadline := time.Now().Add(DefaultCPULimit / 2); !condition(); time.Sleep(10 * time.Millisecond) {
 		if time.Now().After(deadline) {
 			t.Fatal(failure())
 		}
@@ -165,21 +166,25 @@ func runAsParent(dir string) {
 
 func TestAKilledParentLeavesNothing(t *testing.T) {
 	temp := ownTemp(t)
+	if runtime.GOOS == "linux" { // elsewhere, a run that never waits goes on until its CPU limit
+		t.Setenv("BUG", "recursion")
+	}
 	parent := exec.CommandContext(t.Context(), os.Args[0])
 	parent.Env = append(os.Environ(), parentVariable+"="+labDir("raft"))
 	output, err := parent.StdoutPipe()
 	must(t, err)
 	must(t, parent.Start())
 	lines, last := bufio.NewScanner(output), ""
-	for !strings.Contains(last, "seed 2 of") {
+	for !strings.Contains(last, "runs done") {
 		if !lines.Scan() {
 			t.Fatalf("the parent ended with %q", last)
 		}
 		last = lines.Text()
 	}
-	if len(leftovers(t, temp)) == 0 {
-		t.Errorf("the parent does not use %s", temp)
+	runs := func() bool {
+		return runtime.GOOS != "linux" || strings.Contains(fmt.Sprint(leftovers(t, temp)), "-test.run")
 	}
+	await(t, runs, func() any { return "no run has started" })
 	must(t, parent.Process.Kill())
 	_ = parent.Wait() // it reports the kill
 	awaitNoLeftovers(t, temp)

@@ -52,6 +52,7 @@ func (t *tester) execute(ctx context.Context, seed uint64, args ...string) (*pro
 	cmd.Dir, cmd.Stderr, cmd.ExtraFiles = workDir, &stderr, []*os.File{events}
 	cmd.Env = slices.Concat(t.env, seeded.Env(), []string{"PWD=" + workDir, "TMPDIR=" + dir,
 		fmt.Sprintf("%s=%d", kernel.SeedVariable, seed), fmt.Sprintf("%s=%d", kernel.CPULimitVariable, t.CPULimit/time.Second)})
+	cmd.SysProcAttr = endsWithParent()
 	err = cmd.Run()
 	if _, ran := errors.AsType[*exec.ExitError](err); ctx.Err() != nil || err != nil && !ran {
 		return nil, errors.Join(ctx.Err(), err)
