@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"quorumlab/protocols/enginetest/testinput"
 	"quorumlab/protocols/gotest"
 	"quorumlab/protocols/outcome"
 )
@@ -20,6 +21,7 @@ type cost struct{ cpu, elapsed time.Duration }
 // BenchmarkAgainstRealTime runs the fixture's Raft suite equally often in virtual time and in real time.
 func BenchmarkAgainstRealTime(b *testing.B) {
 	const dir, suites = "testdata/course/src/raft", 10
+	testinput.Files(b, "testdata/course")
 	for b.Loop() {
 		virtual, tests := costInVirtualTime(b, dir, suites)
 		actual := costInRealTime(b, dir, suites, tests)
