@@ -100,7 +100,7 @@ func Handle(method string, handler reflect.Value, in []reflect.Value) {
 	if s == nil {
 		s = c.end.to.server
 	}
-	defer s.enter()()
+	leave := s.enter() // not deferred, so that a panic is still the server's when the runtime reports it
 	if c.id != 0 && s.id() > 0 {
 		s.sample()
 		emit(&event.Event{Kind: event.Received, Host: s.id(), Call: c.id})
@@ -112,6 +112,7 @@ func Handle(method string, handler reflect.Value, in []reflect.Value) {
 		e.RPC, e.Detail = read(c.method, in[2])
 		emit(&e)
 	}
+	leave()
 }
 
 // Return ends ClientEnd.Call.
