@@ -31,6 +31,7 @@ type attempt struct {
 	failure mark         // the first sign that the course's test fails
 	stop    mark         // what ended the process, if that was not the test
 	spins   []string     // the places of busy loops
+	stalls  []string     // the places of sends that were delayed
 	skipped bool
 
 	coursePassed bool
@@ -79,6 +80,8 @@ func (t *tester) examine(p *process) *attempt {
 		case event.Printed:
 			printed, printedAt = append(printed, e.Text), e.At
 			a.skipped = a.skipped || strings.HasPrefix(e.Text, "--- SKIP: ")
+		case event.Stalled:
+			addOnce(&a.stalls, e.Text)
 		case event.Spun:
 			a.spins = append(a.spins, e.Text)
 		case event.Failed, event.Exited:
@@ -121,6 +124,22 @@ func (a *attempt) decide(t *tester) {
 // isFirst reports whether a moment comes before the course's test fails. Whatever follows may be a result of its cleaning up.
 func (a *attempt) isFirst(m check.Moment) bool {
 	return !a.failure.happened() || m.Event < a.failure.Moment.Event
+}
+
+// notes returns what the hooks did to the run that its reader should know.
+func (a *attempt) notes() (notes []string) {
+	for _, place := range a.spins {
+		if a.finding == nil || a.finding.Place != place {
+			notes = append(notes, "The loop at "+engine.Plain(place)+" never waits, so in real time it uses a whole core. Here it was made to "+
+				"sleep. Add a sleep, or wait on a channel or a sync.Cond.")
+		}
+	}
+	if a.outcome == outcome.Failed && a.finding == nil && len(a.stalls) > 0 {
+		places := engine.Plain(strings.Join(slices.Sorted(slices.Values(a.stalls)), ", "))
+		notes = append(notes, "With an even seed, a goroutine is sometimes paused before it sends on a channel, as on a busy machine. "+
+			"If only even seeds fail, look for a race or a missed wakeup around "+places+".")
+	}
+	return notes
 }
 
 // output returns what the run printed.

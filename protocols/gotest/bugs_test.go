@@ -61,6 +61,11 @@ func unsafeBugs() []unsafeBug {
 		{"forgets-vote", "Crashes", "term or vote lost in a restart", "", `vote.* crashes.* restarts in term \d+, with a vote for nobody`, true},
 		{"forgets-log", "Crashes", "log lost in a restart", "", `saves its state.* crashes.* restarts .* its log is empty`, true},
 		{"stale-snapshot", "Snapshots", "entries lost to a snapshot", "wrong: stale-snapshot", `sends InstallSnapshot .* removes entr`, false},
+
+		// These only keep the course's test from reaching agreement.
+		{"no-backup", "Agreement", "follower never catches up", "", `with prevLogIndex \d+\. .* rejection.* tries again`, false},
+		{"slow-backup", "Unreliable", "follower catches up too slowly", "", `first rejection.* gets the last`, false},
+		{"no-self-count", "Agreement|Crashes", "entry never committed", "", `acknowledgement .* makes a majority, but`, false},
 	}
 }
 
@@ -72,7 +77,7 @@ func stuckBugs() []stuckBug {
 		{"relock", "deadlock", "wrong: relock", `^s\d waits at .* by the same goroutine`, "would hang"},
 		{"no-unlock", "deadlock", "", `by a goroutine that has ended`, "would hang"},
 		{"endless", "endless loop", "wrong: endless", `never leaves the loop`, "would hang"},
-		{"panic", "panic", "wrong: panic", `panics at follower.go:\d+: runtime error: index out of range`, "ended at .* with panic: runtime error"},
+		{"panic", "panic", "wrong: panic", `^s\d panics at follower.go:\d+: runtime error: index out of range`, "ended at .* with panic: runtime error"},
 	}
 }
 
@@ -144,7 +149,10 @@ func (bug unsafeBug) check(t *testing.T, run *Run) {
 			t.Errorf("want the place %s, got %q and the hint %q", want, f.Place, f.Hint)
 		}
 	}
-	wantMatch(t, "the rule", f.Rule, `^Figure (2|3|13), .*\.$`)
+	if bug.name == "truncate" { // its line calls a helper
+		wantMatch(t, "the hint", f.Hint, ", called from "+lineWith(t, "wrong: truncate")+", removed")
+	}
+	wantMatch(t, "the rule", f.Rule, `^(Figure (2|3|13),|§5.3:) .*\.$`)
 	wantMatch(t, "the text", f.Text, `^s\d .*[^.]$`)
 	wantMatch(t, "the hint", f.Hint, `\.$`)
 	if _, err := os.Stat("../../lessons/" + f.Lesson); err != nil || f.Lesson == "" {

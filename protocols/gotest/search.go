@@ -7,7 +7,6 @@ import (
 	"slices"
 	"sync"
 
-	"quorumlab/protocols/engine"
 	"quorumlab/protocols/outcome"
 )
 
@@ -141,10 +140,7 @@ func (s *search) count(test int, a *attempt) {
 	if a.outcome != outcome.Passed || len(s.names) == 1 && s.Seeds == 1 {
 		s.shown[test] = a
 	}
-	for _, place := range a.spins {
-		addOnce(&r.Notes, "The loop at "+engine.Plain(place)+" never waits, so in real time it uses a whole core. Here it was made to "+
-			"sleep. Add a sleep, or wait on a channel or a sync.Cond.")
-	}
+	addOnce(&r.Notes, a.notes()...)
 	if s.NoChecks {
 		return
 	}

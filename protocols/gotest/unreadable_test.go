@@ -25,7 +25,7 @@ func TestStateThatCannotBeReadIsNeitherAPassNorAnAlarm(t *testing.T) {
 			[]string{"RequestVote's messages could not be read", "PrevLogIndex"}, nil},
 
 		"misleading term": {[]string{field, "$0\tcurrentTerm int\n", `rf.hard.curTerm\+\+`, "$0; rf.currentTerm++"},
-			[]string{"The rules of elections", "a name like currentTerm"}, []string{"term"}},
+			[]string{"a name like currentTerm"}, []string{"term"}},
 		"misleading log": {[]string{field, "$0\tlog []entry\n", `\trf.broadcast\(rf.hard.curTerm\)`, "\trf.log = j.after(j.lastIndex() - 1);$0"},
 			[]string{"the log could not be read"}, []string{"log"}},
 		"misleading vote and commit index": {[]string{field, "$0\tvotedFor, commitIndex int\n"},

@@ -6,10 +6,12 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"os"
 	"os/exec"
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 )
 
 // A Go runs the go command in a folder.
@@ -34,6 +36,8 @@ func (g Go) Run(ctx context.Context, args ...string) (string, error) {
 	cmd := exec.CommandContext(ctx, cmp.Or(g.Path, "go"), args...)
 	cmd.Dir, cmd.Env = g.Dir, g.With("PWD="+g.Dir).Env
 	cmd.Stdout, cmd.Stderr = &stdout, &stderr
+	// Killed at once, the command would leave its compiler or linker running.
+	cmd.Cancel, cmd.WaitDelay = func() error { return cmd.Process.Signal(os.Interrupt) }, 3*time.Second
 	if err := cmd.Run(); err != nil {
 		return "", &Error{Err: err, Output: strings.TrimSpace(stderr.String() + stdout.String())}
 	}

@@ -190,7 +190,8 @@ func (f *Finding) cite(m Moment, format string, args ...any) {
 
 // advise sets the hint, after a sentence about a line if that is known. what completes "raft.go:12 …".
 func (f *Finding) advise(place, what, hint string) {
-	if f.Place, f.Hint = place, hint; place != "" {
+	f.Place, _, _ = strings.Cut(place, ",")
+	if f.Hint = hint; place != "" {
 		f.Hint = place + " " + what + ". " + hint
 	}
 }

@@ -89,7 +89,7 @@ func (c *Checker) reportSlowRepair(s *server, rejected []*call, lowest *call) {
 	}
 	start, last := rejected[0], rejected[len(rejected)-1]
 	f.Moment = last.returned
-	f.say("when the test gives up, %s has backed up to index %d from %d in %d requests, and %s still rejects them",
+	f.say("%s has backed up to index %d from %d in %d requests, and %s still rejects them when the test gives up",
 		s.name, lowest.prevIndex(), start.prevIndex(), len(rejected), start.to.name)
 	f.Hint = "Make the follower return the first index of its conflicting term, or its log's length, and move nextIndex there. Retry at once."
 	f.cite(start.returned, "%s gets %s's first rejection, for prevLogIndex %d.", s.name, start.to.name, start.prevIndex())

@@ -93,13 +93,13 @@ func (c *Checker) Unchecked(coursePassed bool) (sentences []string) {
 		e := c.evidence[r]
 		return e.agree+e.differ > 0 && !c.trusts(r, coursePassed)
 	}
+	if fails(termReading) {
+		return append(sentences, "Most of the rules were not checked, because no field of Raft "+
+			"with a name like currentTerm has the term that GetState returns.")
+	}
 	if fails(voteRPCReading) {
 		sentences = append(sentences, "The rules of elections were not checked, because RequestVote's messages could not be read. "+
 			"They need the fields Term and VoteGranted.")
-	}
-	if fails(termReading) {
-		return append(sentences, "The rules of terms, persistence, the log and commitment were not checked, because no field of Raft "+
-			"with a name like currentTerm has the term that GetState returns.")
 	}
 	if fails(voteReading) {
 		sentences = append(sentences, "Whether votes are saved was not checked, because no field of Raft with a name like votedFor has "+

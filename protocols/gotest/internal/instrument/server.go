@@ -30,9 +30,13 @@ func (f *File) hookServer(fn *ast.FuncDecl) {
 	}
 }
 
+func isCalledByTests(method string) bool {
+	return slices.Contains([]string{"Start", "GetState", "Snapshot", "CondInstallSnapshot", "Kill"}, method)
+}
+
 func (f *File) hookRaftMethod(fn *ast.FuncDecl, in []variable) {
 	name, raft := fn.Name.Name, in[0].name
-	if slices.Contains([]string{"Start", "GetState", "Snapshot", "CondInstallSnapshot", "Kill"}, name) {
+	if isCalledByTests(name) {
 		f.begin(fn, "defer qlhooks.Enter(%s)()", raft)
 	}
 	switch {

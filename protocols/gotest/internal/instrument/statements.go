@@ -4,6 +4,7 @@ import (
 	"go/ast"
 	"go/token"
 	"slices"
+	"strings"
 
 	"quorumlab/protocols/gotest/internal/guest/inspect"
 )
@@ -37,7 +38,7 @@ func (f *File) hookStatements(fn *ast.FuncDecl) {
 		f.hookLoop(s, jumpsTo)
 		f.hookLock(s)
 		if f.syntax.Name.Name == "raft" {
-			f.hookChange(s, state)
+			f.hookChange(s, state, f.isHelper(fn))
 		}
 	}
 }
@@ -91,11 +92,18 @@ func (f *File) stateVariables(fn *ast.FuncDecl) map[string]bool {
 	return names
 }
 
-func (f *File) hookChange(s ast.Stmt, state map[string]bool) {
+// helperLinesMax is the length of a function such as becomeFollower, whose caller is likelier to be wrong than it is.
+const helperLinesMax = 16
+
+func (f *File) isHelper(fn *ast.FuncDecl) bool {
+	return strings.Count(f.source(fn), "\n") < helperLinesMax && !isCalledByTests(fn.Name.Name)
+}
+
+func (f *File) hookChange(s ast.Stmt, state map[string]bool, inHelper bool) {
 	var targets []ast.Expr
 	switch s := s.(type) {
 	case *ast.SendStmt:
-		f.insert(s.Pos(), "qlhooks.Stall();")
+		f.insert(s.Pos(), "qlhooks.Stall(%s);", f.place(s.Pos()))
 	case *ast.AssignStmt:
 		targets = s.Lhs
 	case *ast.IncDecStmt:
@@ -104,7 +112,7 @@ func (f *File) hookChange(s ast.Stmt, state map[string]bool) {
 	for _, target := range targets {
 		root, field := assigned(target)
 		if part, ok := inspect.PartOf(field); ok && state[root] {
-			f.insert(s.Pos(), "qlhooks.Assigns(%d, %s);", part, f.place(s.Pos()))
+			f.insert(s.Pos(), "qlhooks.Assigns(%d, %s, %t);", part, f.place(s.Pos()), inHelper)
 		}
 	}
 }

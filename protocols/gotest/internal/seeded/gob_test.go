@@ -9,11 +9,13 @@ import (
 	"strings"
 	"testing"
 
+	"quorumlab/protocols/enginetest/testinput"
 	"quorumlab/protocols/gotest/internal/seeded"
 	"quorumlab/protocols/internal/gocmd"
 )
 
 func TestGobKeepsItsBytesValuesAndErrors(t *testing.T) {
+	testinput.Files(t, "testdata/gob")
 	dir, err := filepath.Abs("testdata/gob")
 	if err != nil {
 		t.Fatal(err)

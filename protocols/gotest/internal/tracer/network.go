@@ -90,9 +90,9 @@ func (t *tracer) link(from, to int, enabled bool) {
 }
 
 // showPartition adds one fault for all that the test has done to links at one time. A test also cuts the links of a server that it
-// crashes, which is not shown.
+// crashes, which is not shown. Neither is its connecting them at the start.
 func (t *tracer) showPartition() {
-	if !t.relinked {
+	if !t.relinked || len(t.run.Messages) == 0 {
 		return
 	}
 	t.relinked = false

@@ -2,6 +2,8 @@
 package tracer
 
 import (
+	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -59,6 +61,7 @@ func Trace(events []byte, whole *check.Checker, last int, why []check.Citation) 
 		}
 	}
 	t.run.End = t.now
+	slices.SortFunc(t.run.Nodes, func(a, b string) int { return cmp.Or(len(a)-len(b), cmp.Compare(a, b)) })
 	return t.run, citations
 }
 
@@ -109,6 +112,11 @@ func (t *tracer) add(e *event.Event) {
 	case event.Returned:
 		if c := t.calls[e.Call]; c.answered && c.response != 0 {
 			t.receive(h, c.response)
+		}
+	case event.Stalled:
+		if h.up {
+			text := fmt.Sprintf("quorumlab pauses a goroutine for %.1f ms before its send at %s, as a busy machine might", float64(e.Index)/1000, e.Text)
+			t.run.Logs = append(t.run.Logs, trace.Log{Step: t.step(h.name), Text: text})
 		}
 	case event.Printed:
 		t.print(e)

@@ -29,6 +29,7 @@ const (
 	Reported // GetState returns the term in Entry
 
 	Printed // Text was written to standard output or standard error
+	Stalled // Host is paused for Index microseconds before its send on a channel at the place Text
 	Spun    // the loop at the place Text never waits
 
 	Failed     // the test fails, and may go on
@@ -118,6 +119,7 @@ const (
 	parts
 )
 
-// Places has the line that last assigned each part, as in "raft.go:214", or "". For the log, it is the first line since the state was
+// Places has the line that last assigned each part, as in "raft.go:214" or "log.go:9, called from raft.go:214,", or "".
+// For the log, it is the first line since the state was
 // last read, because a log is truncated before it is appended to.
 type Places [parts]string

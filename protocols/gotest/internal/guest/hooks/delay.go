@@ -46,9 +46,11 @@ func (s *server) Locking() {
 }
 
 // Stall comes before a Raft sends on a channel.
-func Stall() {
+func Stall(place string) {
 	if stalls && kernel.Delays.Below(stallOdds) == 0 {
-		time.Sleep(upTo(stallMax))
+		pause := upTo(stallMax)
+		emit(&event.Event{Kind: event.Stalled, Host: running().id(), Index: int(pause.Microseconds()), Text: place})
+		time.Sleep(pause)
 	}
 }
 

@@ -3,6 +3,7 @@
 package hooks
 
 import (
+	"cmp"
 	"os"
 	"strconv"
 	"syscall"
@@ -89,6 +90,7 @@ func exit(status int) {
 }
 
 func die() {
-	e := event.Event{Kind: event.Died, At: now(), Host: running().id()}
+	s, _ := kernel.Running.Panicked.(*server)
+	e := event.Event{Kind: event.Died, At: now(), Host: cmp.Or(s, running()).id()}
 	kernel.Events = e.Append(kernel.Events) // emit has left room
 }

@@ -123,16 +123,6 @@ func (s *server) sample() {
 	}
 }
 
-// Assigns comes before a statement that assigns a part of Raft's state.
-func Assigns(part event.Part, place string) {
-	if s := running(); s != nil && (part != event.LogPart || s.places[part] == "") {
-		s.places[part] = place
-	}
-}
-
-// Locks comes before a statement that locks a mutex.
-func Locks(place string) { kernel.Running.Place = place }
-
 // Save begins a method of Persister that saves Raft's state. A tester saves an empty one for a Raft that has never saved.
 func Save(persister any, state []byte) {
 	if s := serverOf(persister); s.id() > 0 && len(state) > 0 {

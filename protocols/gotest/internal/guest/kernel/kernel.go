@@ -63,6 +63,8 @@ type Goroutine struct {
 	Place  string // of its latest call of Lock in the checkout
 	Wants  *Mutex // the latest that it asked for
 	Waited int    // seconds for which it has waited for that; the runtime resets it
+
+	Panicked any // its Server at its latest panic, which deferred functions may have changed since
 }
 
 // A Mutex is a part of every sync.Mutex and sync.RWMutex.

@@ -77,6 +77,13 @@ func (rf *Raft) sendEntries(peer int, args *AppendEntriesArgs) {
 		return
 	}
 	next := reply.RetryFrom
+	if bug == "no-backup" {
+		return // wrong: no-backup
+	}
+	if bug == "slow-backup" && args.PrevLogIndex < rf.nextIndex[peer] {
+		rf.nextIndex[peer] = args.PrevLogIndex // wrong: slow-backup
+		return
+	}
 	if next <= rf.matchIndex[peer] {
 		next = rf.matchIndex[peer] + 1
 	}
@@ -102,6 +109,9 @@ func (rf *Raft) advanceCommit() {
 	j := &rf.hard.journal
 	for index := j.lastIndex(); index > rf.committedIdx; index-- {
 		copies := 1
+		if bug == "no-self-count" {
+			copies = 0 // wrong: no-self-count
+		}
 		for peer, match := range rf.matchIndex {
 			if peer != rf.me && match >= index {
 				copies++
