@@ -28,7 +28,7 @@ func (a *attempt) explain(kind, place, text, hint string, traces ...string) {
 }
 
 var library = regexp.MustCompile(`^(runtime|internal|sync|time|testing|reflect|os|syscall|fmt|log|encoding|bytes|strings|sort|slices|maps|math|` +
-	`context|container|io|bufio|net|quorumlab)[./]|^panic\(`)
+	`context|container|io|bufio|net|main|quorumlab)[./]|^panic\(`)
 
 // isCheckouts reports whether a function, as a stack trace names it, is the checkout's own.
 func isCheckouts(function string) bool { return !library.MatchString(function) }

@@ -21,6 +21,7 @@ func frames(stack string) (all []frame) {
 	for line := range strings.Lines(stack) {
 		if place, ok := strings.CutPrefix(line, "\t"); ok && strings.Contains(place, ".go:") {
 			place, _, _ = strings.Cut(strings.TrimSpace(place), " +0x")
+			place, _, _ = strings.Cut(place, " fp=0x") // after a signal at a function's first instruction, there is no offset
 			all = append(all, frame{strings.TrimPrefix(function, "created by "), place})
 		}
 		function = line

@@ -53,3 +53,10 @@ func TestAnotherProgramsStackTracesAreRead(t *testing.T) {
 		}
 	}
 }
+
+func TestAFrameWithoutAnOffsetHasAPlainLine(t *testing.T) {
+	const stack = "goroutine 7 [running]:\ncourse/raft.spin()\n\tcourse/raft/election.go:126 fp=0x7a8506792a0 sp=0x7a850679298 pc=0x6aa540\n"
+	if got := Line(stack, func(string) bool { return true }); got != "election.go:126" {
+		t.Errorf("got %q", got)
+	}
+}

@@ -117,6 +117,13 @@ func (c *Checker) reportMinority(s *server, at position, place string) {
 		return
 	}
 	f.cite(r.sent, "%s sends %s to %s in term %d%s.", s.name, r.name, r.to.name, r.rpc.Term, describe(r.rpc))
+	if r.rpc.Term == s.term && r.rpc.Index >= at.index && r.rpc.Index-r.rpc.Entries < at.index {
+		f.advise("", "", "The follower's reply is wrong. Reply with success only once the log has all of the request's entries, even if "+
+			"prevLogIndex lies within the snapshot.")
+		f.cite(r.replied, "%s replies with success, though it has not appended entry %d.", r.to.name, at.index)
+		f.cite(r.returned, "%s gets that reply.", s.name)
+		return
+	}
 	f.cite(r.returned, "%s gets %s's success for that request. It does not cover entry %d.", s.name, r.to.name, at.index)
 	switch recent := r.returned.Event > g.entries[at].event(); {
 	case recent && r.rpc.Term < s.term:

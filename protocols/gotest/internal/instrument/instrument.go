@@ -44,6 +44,9 @@ func Parse(path, text string) *File {
 
 // Instrument adds the hooks that a file's package calls for.
 func (f *File) Instrument() {
+	if f.syntax.Name.Name == "models" {
+		f.hookModel()
+	}
 	for _, decl := range f.syntax.Decls {
 		fn, ok := decl.(*ast.FuncDecl)
 		if !ok || fn.Body == nil {

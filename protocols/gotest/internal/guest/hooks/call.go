@@ -23,6 +23,7 @@ type Call struct {
 
 var (
 	calls    int
+	inFlight int
 	queued   = map[any]*Call{} // by reply channel
 	methods  = map[string]event.Method{}
 	messages = map[reflect.Type]*inspect.Message{}
@@ -38,6 +39,7 @@ func Send(endName any, name string, args any) *Call {
 		c.sender = c.end.from
 	}
 	kernel.Running.Call = c
+	inFlight++
 	if c.sender.id() == event.Gone {
 		return c
 	}
@@ -100,7 +102,7 @@ func Handle(method string, handler reflect.Value, in []reflect.Value) {
 	if s == nil {
 		s = c.end.to.server
 	}
-	leave := s.enter() // not deferred, so that a panic is still the server's when the runtime reports it
+	defer s.enter()()
 	if c.id != 0 && s.id() > 0 {
 		s.sample()
 		emit(&event.Event{Kind: event.Received, Host: s.id(), Call: c.id})
@@ -112,7 +114,6 @@ func Handle(method string, handler reflect.Value, in []reflect.Value) {
 		e.RPC, e.Detail = read(c.method, in[2])
 		emit(&e)
 	}
-	leave()
 }
 
 // Return ends ClientEnd.Call.
@@ -124,6 +125,7 @@ func (c *Call) Return(ok *bool) {
 	if *ok {
 		c.end.travel()
 	}
+	inFlight--
 	if c.id != 0 {
 		c.sender.sample()
 		emit(&event.Event{Kind: event.Returned, Host: c.sender.id(), Call: c.id, OK: *ok})

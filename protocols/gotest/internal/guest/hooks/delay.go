@@ -13,9 +13,16 @@ const (
 	latencyMin = 100 * time.Microsecond
 	latencyMax = time.Millisecond
 
+	// The tests of a server without Raft make 200,000 calls, one at a time, and allow two minutes for them.
+	loneLatencyMax = 300 * time.Microsecond
+
 	// A Raft gets slower as the log that it saves grows. That bounds the work of clients that write as fast as it commits.
 	latencyPerCommand = 10 * time.Microsecond
 	saveLatencyMax    = 6 * time.Millisecond
+
+	// The speed tests need their 1,000 commands to be quick. Past that, the latency grows again, since the work grows with the square of the log.
+	longLog           = 1200 // commands
+	longLogLatencyMax = 20 * time.Millisecond
 
 	// Without preemption, a goroutine would never lose the race for a mutex or a channel.
 	lockOdds     = 32
@@ -31,9 +38,17 @@ func upTo(d time.Duration) time.Duration { return time.Duration(kernel.Delays.Be
 
 // travel takes as long as a message.
 func (e *end) travel() {
-	latency := latencyMin + upTo(latencyMax-latencyMin)
+	longest := latencyMax
+	if layout == nil && inFlight == 1 { // no Raft has been made
+		longest = loneLatencyMax
+	}
+	latency := latencyMin + upTo(longest-latencyMin)
 	if e.from != nil {
-		latency += min(time.Duration(e.from.group.commands)*latencyPerCommand, saveLatencyMax)
+		commands, limit := e.from.group.commands, saveLatencyMax
+		if commands > longLog {
+			limit = longLogLatencyMax
+		}
+		latency += min(time.Duration(commands)*latencyPerCommand, limit)
 	}
 	time.Sleep(latency)
 }
@@ -51,6 +66,21 @@ func Stall(place string) {
 		pause := upTo(stallMax)
 		emit(&event.Event{Kind: event.Stalled, Host: running().id(), Index: int(pause.Microseconds()), Text: place})
 		time.Sleep(pause)
+	}
+}
+
+// A search for a linearization can take exponential time. The tests give it a timeout, which expires only if its steps take time.
+const (
+	modelStepTime  = time.Microsecond
+	modelStepRound = 1000 // steps between sleeps
+)
+
+var modelSteps int
+
+// ModelStep begins the Step function of a model of porcupine.
+func ModelStep() {
+	if modelSteps++; modelSteps%modelStepRound == 0 {
+		time.Sleep(modelStepRound * modelStepTime)
 	}
 }
 

@@ -1,6 +1,9 @@
 package raft
 
-import "time"
+import (
+	"math/rand"
+	"time"
+)
 
 const (
 	heartbeatInterval = 100 * time.Millisecond
@@ -80,9 +83,10 @@ func (rf *Raft) sendEntries(peer int, args *AppendEntriesArgs) {
 	if bug == "no-backup" {
 		return // wrong: no-backup
 	}
-	if bug == "slow-backup" && args.PrevLogIndex < rf.nextIndex[peer] {
-		rf.nextIndex[peer] = args.PrevLogIndex // wrong: slow-backup
-		return
+	if bug == "slow-backup" && rand.Intn(8) > 0 {
+		return // wrong: slow-backup
+	} else if bug == "slow-backup" {
+		next = args.PrevLogIndex
 	}
 	if next <= rf.matchIndex[peer] {
 		next = rf.matchIndex[peer] + 1
