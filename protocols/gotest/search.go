@@ -176,6 +176,7 @@ func (s *search) finish() *Result {
 	switch {
 	case s.NoChecks:
 		r.Notes = append(r.Notes, "The rules of Raft were not checked, because of -no-checks.")
+	case len(r.Unchecked) > 0:
 	case !s.hasRaft:
 		r.Notes = append(r.Notes, "No test called raft.Make, so the course's tests alone decide.")
 	case !s.saves:

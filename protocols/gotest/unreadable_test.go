@@ -23,6 +23,11 @@ func TestStateThatCannotBeReadIsNeitherAPassNorAnAlarm(t *testing.T) {
 			[]string{"a name like votedFor", "a name like commitIndex"}, []string{"voted for", "commit"}},
 		"messages": {[]string{`VoteGranted`, "Yes", `PrevLogIndex`, "Anchor"},
 			[]string{"RequestVote's messages could not be read", "PrevLogIndex"}, nil},
+		"name of AppendEntries": {[]string{`\bAppendEntries\b`, "Push"}, []string{"no RPC with a name like AppendEntries"}, nil},
+		"names of RequestVote and Save": {[]string{`\bRequestVote\b`, "Canvass", `\bSave\(`, "Store("},
+			[]string{"a name like Save", "RequestVote's messages could not be read"}, nil},
+		"parameters of Make": {[]string{`func Make\(peers \[\]\*labrpc.ClientEnd`, "type ends = []*labrpc.ClientEnd; func Make(peers ends"},
+			[]string{"raft.Make does not have"}, []string{"term"}},
 
 		"misleading term": {[]string{field, "$0\tcurrentTerm int\n", `rf.hard.curTerm\+\+`, "$0; rf.currentTerm++"},
 			[]string{"a name like currentTerm"}, []string{"term"}},
@@ -41,6 +46,9 @@ func TestStateThatCannotBeReadIsNeitherAPassNorAnAlarm(t *testing.T) {
 				t.Errorf("want %d groups of rules not checked, got %s", len(c.unchecked), describe(r))
 			}
 			wantMatch(t, "what is unchecked", strings.Join(r.Unchecked, "\n"), c.unchecked...)
+			if slices.ContainsFunc(r.Tests, func(test TestResult) bool { return test.Outcome != outcome.Passed }) {
+				t.Errorf("want the course's tests to pass, got %s", describe(r))
+			}
 
 			a, err := tr.try(t.Context(), "TestCrashesC", 1)
 			must(t, err)

@@ -47,6 +47,9 @@ type Checker struct {
 	evidence [readings]evidence
 	findings []*Finding // the first of each kind
 	saves    bool       // some server has saved its state
+
+	// These are signs of code that has no hook.
+	missedMake, missedSave bool
 }
 
 // A call is one RPC.
@@ -106,6 +109,7 @@ func (c *Checker) Step(number int, e *event.Event) {
 		c.accepted(s, e)
 	case event.Reported:
 		c.evidence[termReading].add(s.term == e.Entry.Term)
+		s.group.elected = s.group.elected || e.OK
 	}
 }
 
@@ -134,7 +138,9 @@ func (c *Checker) newName(given string) string {
 
 func (c *Checker) sent(s *server, id int) {
 	switch rpc := c.calls[id].rpc; {
-	case s.group == nil || rpc.Method == event.Other:
+	case rpc.Method == event.Other:
+	case s.group == nil:
+		c.missedMake = true
 	case rpc.Term == event.Unknown:
 		c.evidence[voteRPCReading].add(false)
 	case rpc.Method == event.RequestVote:

@@ -181,6 +181,9 @@ func (c *Checker) leads(s *server, id int) {
 	if other != nil && other.leader == s {
 		return
 	}
+	if votes := &c.evidence[voteRPCReading]; votes.agree == 0 && len(s.campaigns) == 0 { // the requests for votes have another name
+		votes.add(false)
+	}
 	grants := c.grants(s, term)
 	if 2*(len(grants)+1) <= len(s.group.members) {
 		c.reportNoMajority(s, r, grants)

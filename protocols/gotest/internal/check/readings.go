@@ -1,6 +1,10 @@
 package check
 
-import "quorumlab/protocols/gotest/internal/guest/event"
+import (
+	"slices"
+
+	"quorumlab/protocols/gotest/internal/guest/event"
+)
 
 // A reading is a part of the events that rests on a guess.
 type reading int
@@ -61,6 +65,7 @@ func (c *Checker) trusts(r reading, coursePassed bool) bool {
 func (c *Checker) accepted(s *server, e *event.Event) {
 	c.evidence[termReading].add(s.term == e.Entry.Term)
 	c.evidence[commitReading].add(s.commit != event.Unknown)
+	s.group.elected = true
 	if s.term > e.Entry.Term || s.first > e.Index { // it has moved on already
 		return
 	}
@@ -93,13 +98,23 @@ func (c *Checker) Unchecked(coursePassed bool) (sentences []string) {
 		e := c.evidence[r]
 		return e.agree+e.differ > 0 && !c.trusts(r, coursePassed)
 	}
+	if c.missedMake {
+		return []string{"No rule was checked, because raft.Make does not have the course's parameters."}
+	}
 	if fails(termReading) {
 		return append(sentences, "Most of the rules were not checked, because no field of Raft "+
 			"with a name like currentTerm has the term that GetState returns.")
 	}
+	if coursePassed && slices.ContainsFunc(c.servers, func(s *server) bool { return s.group.hasUnseenLeader() }) {
+		return append(sentences, "The rules for leaders, the log and commitment were not checked, because no RPC with a name like "+
+			"AppendEntries has a field Term.")
+	}
+	if c.missedSave {
+		sentences = append(sentences, "Persistence was not checked, because the state is saved by no method of Persister with a name like Save.")
+	}
 	if fails(voteRPCReading) {
 		sentences = append(sentences, "The rules of elections were not checked, because RequestVote's messages could not be read. "+
-			"They need the fields Term and VoteGranted.")
+			"They need that name, and the fields Term and VoteGranted.")
 	}
 	if fails(voteReading) {
 		sentences = append(sentences, "Whether votes are saved was not checked, because no field of Raft with a name like votedFor has "+
@@ -122,6 +137,11 @@ func (c *Checker) Unchecked(coursePassed bool) (sentences []string) {
 			"AppendEntries has no bool with a name like Success.")
 	}
 	return sentences
+}
+
+// hasUnseenLeader reports whether a group, which may be nil, has had a leader whose requests were not recognized.
+func (g *group) hasUnseenLeader() bool {
+	return g != nil && g.elected && len(g.members) > 1 && len(g.leaders) == 0
 }
 
 // Saves reports whether the run has a Raft, and whether any has saved its state.

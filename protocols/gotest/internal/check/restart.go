@@ -20,7 +20,7 @@ func (c *Checker) made(s *server, e *event.Event) {
 			peer.first = 1
 		}
 	}
-	s.restarting = true
+	s.restarting, c.missedSave = true, c.missedSave || e.OK && !c.saves
 }
 
 func (s *server) crash(now Moment) {
@@ -49,7 +49,7 @@ func (c *Checker) restored(s *server, before state) {
 	const both = "Encode currentTerm, votedFor and the log in persist, decode them in the same order in readPersist, and do not overwrite them in Make afterwards."
 	switch d := s.disk; {
 	case s.crashed.Event == 0:
-	case !c.saves && s.term < before.term:
+	case !c.saves && !c.missedSave && s.term < before.term:
 		if f, first := c.report(termLost, termReading); first {
 			f.say("%s crashed in term %d and restarts in term %d, because no server ever saves its state", s.name, before.term, s.term)
 			f.Hint = "Call persist whenever the term, the vote or the log changes. " + both

@@ -13,6 +13,7 @@ type group struct {
 	leaders   map[int]*leadership // by term
 	entries   map[position]*record
 	committed []commitment // by index; the first is not used
+	elected   bool         // GetState or Start has said that a member leads
 	killed    bool         // a Raft may do anything after Kill, so nothing more is checked
 }
 

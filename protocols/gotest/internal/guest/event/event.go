@@ -26,7 +26,7 @@ const (
 	Changed  // Host's Raft has a new State
 	Saved    // Host saves its state. State has the term and the vote, and the log's last entry as if it were the only one
 	Accepted // Start returns Index and true at Host; Entry has the term that it returned, and the command
-	Reported // GetState returns the term in Entry
+	Reported // GetState returns the term in Entry, and OK
 
 	Printed // Text was written to standard output or standard error
 	Stalled // Host is paused for Index microseconds before its send on a channel at the place Text

@@ -151,9 +151,9 @@ func Start(raft, command any, index, term *int, leader *bool) {
 }
 
 // GetState is deferred by Raft.GetState.
-func GetState(raft any, term *int, _ *bool) {
+func GetState(raft any, term *int, leader *bool) {
 	if s := serverOf(raft); s.id() > 0 {
 		s.sample()
-		emit(&event.Event{Kind: event.Reported, Host: s.id(), Entry: event.Entry{Term: *term}})
+		emit(&event.Event{Kind: event.Reported, Host: s.id(), OK: *leader, Entry: event.Entry{Term: *term}})
 	}
 }

@@ -43,7 +43,7 @@ func MethodOf(name string) event.Method {
 		return event.InstallSnapshot
 	case strings.Contains(name, "vote"):
 		return event.RequestVote
-	case strings.Contains(name, "append"), strings.Contains(name, "entr"), strings.Contains(name, "heart"):
+	case strings.Contains(name, "append"), strings.Contains(name, "entr"), strings.Contains(name, "heart"), strings.Contains(name, "replicat"):
 		return event.AppendEntries
 	}
 	return event.Other
