@@ -42,7 +42,7 @@ const (
 
 func unsafeBugs() []unsafeBug {
 	return []unsafeBug{
-		{"truncate", "Snapshots", "acknowledged entries removed", cutsLog, `acknowledges entries up to .* receives that request.* removes entr`, false},
+		{"truncate", "Snapshots", "acknowledged entries removed", cutsLog, `acknowledges entries up to .* receives s\d's request.* removes entr`, false},
 		{"old-term", "Crashes", "old entry committed by counting", setsCommit, `appends entry .* begins to lead .* advances its commit index`, false},
 		{"unsaved-vote", "Election", "vote not saved", setsVote, `receives s\d's RequestVote .* only in memory`, true},
 		{"stale-votes", "Unreliable", "leader without a majority", "rf.role = leader",
@@ -54,9 +54,9 @@ func unsafeBugs() []unsafeBug {
 			`(grants s\d its vote|a vote for itself).* clears votedFor.* grants s\d its vote`, false},
 		{"term-back", "Unreliable", "term decreased", "wrong: term-back", `sends \w+ to .* gets s\d's reply.* lowers its term`, false},
 		{"deposed-leader", "Election", "leader without a majority", "", `leads term .* should be a follower.* sends AppendEntries`, false},
-		{"follower-commit", "Agreement", "follower committed too far", setsCommit, `receives that request.* advances its commit index`, false},
-		{"no-consistency-check", "Crashes", "entries appended to a log that does not match", cutsLog, `appends entry .* receives that request.* now has`, false},
-		{"blind-append", "Agreement", "entry at the wrong index", cutsLog, `receives that request.* with the wrong entry`, false},
+		{"follower-commit", "Agreement", "follower committed too far", setsCommit, `receives s\d's request.* advances its commit index`, false},
+		{"no-consistency-check", "Crashes", "entries appended to a log that does not match", cutsLog, `appends entry .* receives s\d's request.* now has`, false},
+		{"blind-append", "Agreement", "entry at the wrong index", cutsLog, `receives s\d's request.* with the wrong entry`, false},
 		{"unsaved-entries", "Agreement", "entries not saved", cutsLog, `saves for the last time.* only in memory`, true},
 		{"forgets-vote", "Crashes", "term or vote lost in a restart", "", `vote.* crashes.* restarts in term \d+, with a vote for nobody`, true},
 		{"forgets-log", "Crashes", "log lost in a restart", "", `saves its state.* crashes.* restarts .* its log is empty`, true},

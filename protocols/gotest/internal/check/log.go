@@ -2,6 +2,7 @@ package check
 
 import (
 	"fmt"
+	"time"
 
 	"quorumlab/protocols/gotest/internal/guest/event"
 )
@@ -47,7 +48,7 @@ func describe(rpc event.RPC) string {
 func (f *Finding) citeRequest(s *server, r *call) {
 	if r != nil && r.to == s {
 		f.cite(r.sent, "%s sends %s to %s in term %d%s.", r.from.name, r.name, s.name, r.rpc.Term, describe(r.rpc))
-		f.cite(r.received, "%s receives that request.", s.name)
+		f.cite(r.received, "%s receives %s's request of %.3fs.", s.name, r.from.name, r.sent.At.Truncate(time.Millisecond).Seconds())
 	}
 }
 

@@ -82,6 +82,7 @@ func TestInstrumentedCodeCompilesAndKeepsItsLines(t *testing.T) {
 		"generics":                {"type Q[T any] struct{}\nfunc (q *Q[T]) f() T { for {} }\nfunc g[T any](T) T { for {} }", "Turn:3 Turn:4"},
 		"comments and raw text":   {"func f() { /* { */ for /*\n*/ { // }\n_ = `\n%d`\n} // end\n}", "Turn:2"},
 		"two parts at once":       {"func (r *Raft) f() {\nr.currentTerm, r.other,\nr.votedFor = 1, 2, 3\nr.log.entries[0].Term = 1\n}", "Assigns:3 Assigns:3 Assigns:5"},
+		"the persister":           {"type Persister struct{ raftstate []byte }\nfunc (p *Persister) Clear() { p.raftstate = nil }", ""},
 		"a pointer to a field":    {"func (r *Raft) f(other Log) {\nown, not := &r.log, &other\nown.entries = nil\nnot.entries = nil\n}", "Assigns:4"},
 		"unnamed results":         {"func (rf *Raft) Start(c any)(int,int,bool){return 0, 0, true}", "Enter Start"},
 		"named and blank results": {"func (rf *Raft) Start(c any) (_, term int,\n_ bool) {\nreturn\n}", "Enter Start"},

@@ -34,10 +34,11 @@ func (f *File) hookStatements(fn *ast.FuncDecl) {
 		}
 	}
 	state := f.stateVariables(fn)
+	name, _ := f.signature(fn)
 	for _, s := range slices.Concat(lists...) {
 		f.hookLoop(s, jumpsTo)
 		f.hookLock(s)
-		if f.syntax.Name.Name == "raft" {
+		if f.syntax.Name.Name == "raft" && !strings.HasPrefix(name, "Persister.") { // its field raftstate is no role
 			f.hookChange(s, state, f.isHelper(fn))
 		}
 	}
