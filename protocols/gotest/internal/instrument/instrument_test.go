@@ -60,7 +60,7 @@ func identifiers(t *testing.T, text string) (all []string) {
 
 // prelude is one line, so a case begins on line 2.
 const prelude = `package raft; import "labrpc"; type mutex struct{}; func (mutex) Lock() {}; func (mutex) Wait() {}; ` +
-	`type Persister struct{}; func (*Persister) RaftStateSize() int { return 0 }; type Log struct{ entries []struct{ Term int } }; ` +
+	`type Persister struct{ raftstate []byte }; func (*Persister) RaftStateSize() int { return 0 }; type Log struct{ entries []struct{ Term int } }; ` +
 	`type Raft struct{ mu mutex; peers []*labrpc.ClientEnd; currentTerm, votedFor, other int; log Log; c chan int }` + "\n"
 
 var hookCall = regexp.MustCompile(`ql(?:hooks|loop)\.(\w+)\((?:(?:\d+, )?"raft\.go(:\d+))?`)
@@ -82,7 +82,7 @@ func TestInstrumentedCodeCompilesAndKeepsItsLines(t *testing.T) {
 		"generics":                {"type Q[T any] struct{}\nfunc (q *Q[T]) f() T { for {} }\nfunc g[T any](T) T { for {} }", "Turn:3 Turn:4"},
 		"comments and raw text":   {"func f() { /* { */ for /*\n*/ { // }\n_ = `\n%d`\n} // end\n}", "Turn:2"},
 		"two parts at once":       {"func (r *Raft) f() {\nr.currentTerm, r.other,\nr.votedFor = 1, 2, 3\nr.log.entries[0].Term = 1\n}", "Assigns:3 Assigns:3 Assigns:5"},
-		"the persister":           {"type Persister struct{ raftstate []byte }\nfunc (p *Persister) Clear() { p.raftstate = nil }", ""},
+		"the persister":           {"func (p *Persister) Clear() { p.raftstate = nil }", ""},
 		"a pointer to a field":    {"func (r *Raft) f(other Log) {\nown, not := &r.log, &other\nown.entries = nil\nnot.entries = nil\n}", "Assigns:4"},
 		"unnamed results":         {"func (rf *Raft) Start(c any)(int,int,bool){return 0, 0, true}", "Enter Start"},
 		"named and blank results": {"func (rf *Raft) Start(c any) (_, term int,\n_ bool) {\nreturn\n}", "Enter Start"},
