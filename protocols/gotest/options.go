@@ -4,7 +4,7 @@ import "time"
 
 // The defaults of [Options].
 const (
-	DefaultSeeds    = 5
+	DefaultSeeds    = 10
 	DefaultCPULimit = time.Minute
 )
 
