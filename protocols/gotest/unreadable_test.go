@@ -26,6 +26,23 @@ func TestStateThatCannotBeReadIsNeitherAPassNorAnAlarm(t *testing.T) {
 		"name of AppendEntries": {[]string{`\bAppendEntries\b`, "Push"}, []string{"no RPC with a name like AppendEntries"}, nil},
 		"names of RequestVote and Save": {[]string{`\bRequestVote\b`, "Canvass", `\bSave\(`, "Store("},
 			[]string{"a name like Save", "RequestVote's messages could not be read"}, nil},
+		"entries of a request": {[]string{`(Entries +)\[\]entry\n\tLeaderCommit`, "Cells []entry\n\tLeaderCommit", `args\.Entries`, "args.Cells"},
+			[]string{"PrevLogIndex and Entries"}, nil},
+		"start of an empty log": {slices.Concat(indexedEntries, []string{`snapshotIndex`, "cut", field, "$0\tlastIncludedIndex int\n"}),
+			[]string{"the log could not be read"}, nil},
+		"saved before it is assigned": {[]string{
+			`rf.hard.voteFor = args.CandidateId`, "rf.save(rf.hard.curTerm, args.CandidateId); $0",
+			`rf.role, rf.hard.curTerm, rf.hard.voteFor = follower, term, nobody\n\trf.persist\(\)`,
+			"rf.save(term, nobody); rf.role, rf.hard.curTerm, rf.hard.voteFor = follower, term, nobody",
+			`(wrong: unsaved-vote\n\t}\n)\trf.persist\(\)`, "$1",
+			`func \(rf \*Raft\) persist\(\) {`, "$0 rf.save(rf.hard.curTerm, rf.hard.voteFor) }\nfunc (rf *Raft) save(term, vote int) {",
+			`image{rf.hard.curTerm, rf.hard.voteFor`, "image{term, vote"}, []string{"saved before its fields are assigned"}, nil},
+		"pre-vote in the present term": {[]string{
+			`\tLastLogTerm  int\n`, "$0\tRound int\n", `journal.term\(last\)}`, "journal.term(last), 1}",
+			`reply \*RequestVoteReply\) {`, "$0 if args.Round == 0 { reply.VoteGranted = true; return }",
+			`\trf.hard.curTerm\+\+`, `go rf.peers[(rf.me+1)%len(rf.peers)].Call("Raft.RequestVote", ` +
+				"&RequestVoteArgs{Term: rf.hard.curTerm, CandidateId: rf.me}, &RequestVoteReply{});$0"},
+			[]string{"A pre-vote needs", "a name like votedFor"}, nil},
 		"parameters of Make": {[]string{`func Make\(peers \[\]\*labrpc.ClientEnd`, "type ends = []*labrpc.ClientEnd; func Make(peers ends"},
 			[]string{"raft.Make does not have"}, []string{"term"}},
 

@@ -46,7 +46,10 @@ type Checker struct {
 	calls    []call    // by ID
 	evidence [readings]evidence
 	findings []*Finding // the first of each kind
-	saves    bool       // some server has saved its state
+
+	saves      bool // some server has saved its state
+	replicates bool // some entry has been copied
+	appends    bool // some AppendEntries request has been recognized
 
 	// These are signs of code that has no hook.
 	missedMake, missedSave bool
@@ -58,9 +61,9 @@ type call struct {
 	rpc                               event.RPC
 	name                              string
 	sent, received, replied, returned Moment
-	success                           bool
+	success, refusal                  bool // neither, if the reply does not say
 	replyTerm                         int
-	voter                             logEnd // of a RequestVote's receiver, before its handler ran
+	candidate, voter                  logEnd // of a RequestVote's sender, and of its receiver before the handler ran
 }
 
 // New returns a checker that has seen no event.
@@ -101,6 +104,9 @@ func (c *Checker) Step(number int, e *event.Event) {
 	case event.Returned:
 		c.returned(s, e)
 	case event.Changed:
+		if r := &c.calls[e.Call]; r.to == s && r.received.Event != 0 && r.replied.Event == 0 { // others may have arrived while it waited
+			s.hear(e.Call, c.now, event.Unknown)
+		}
 		c.changed(s, &e.State)
 	case event.Saved:
 		c.saves = true
@@ -148,12 +154,13 @@ func (c *Checker) sent(s *server, id int) {
 	default:
 		c.leads(s, id)
 		c.weighEntries(s, rpc)
+		c.appends = c.appends || rpc.Method == event.AppendEntries
 	}
 }
 
 func (c *Checker) replied(s *server, id int, reply event.RPC) {
 	r := &c.calls[id]
-	r.replied, r.success, r.replyTerm = c.now, reply.Success == 1, reply.Term
+	r.replied, r.success, r.refusal, r.replyTerm = c.now, reply.Success == 1, reply.Success == 0, reply.Term
 	switch {
 	case s.group == nil || s.group != r.from.group:
 	case r.rpc.Method == event.RequestVote:

@@ -50,7 +50,7 @@ func (c *Checker) commits(s *server, place string) {
 	if top < from {
 		return
 	}
-	if g.commitment(top).Event == 0 {
+	if g.commitment(top).Event == 0 && top > g.compacted {
 		c.checkNewCommit(s, position{top, s.termAt(top)}, place)
 	}
 	s.checkedUpTo = top
@@ -176,7 +176,7 @@ func (c *Checker) reportFollowerCommit(s *server, at position, place string) {
 }
 
 func (c *Checker) reportUnsavedCommit(s *server, at position) {
-	if f, first := c.report(entriesNotSaved, commitReading); first {
+	if f, first := c.report(entriesNotSaved, commitReading, logSaveReading); first {
 		f.say("%s commits entry %d by counting its own copy, but the log that it last saved %s", s.name, at.index, describeEnd(s.disk.end))
 		f.advise(s.places[event.LogPart], "changed the log", "Call persist in Start, after appending the entry.")
 		f.cite(s.disk.Moment, "%s saves for the last time.", s.name)

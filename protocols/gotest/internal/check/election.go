@@ -72,13 +72,19 @@ func (c *Checker) citeCause(f *Finding, s *server, r *call) {
 // campaigns takes a request for a vote.
 func (c *Checker) campaigns(s *server, id int) {
 	term := c.calls[id].rpc.Term
-	if s.campaigns[term] == nil {
+	if term == 0 { // a pre-vote by another name, which has the sender's present term
+		c.evidence[voteRPCReading].refuted = true
+	}
+	// A server that has not saved its term can come to the same one again.
+	if known := s.campaigns[term]; known == nil || known.Event < s.crashed.Event {
 		s.campaigns[term] = &campaign{Moment: c.now, end: s.logEnd()}
 		// A goroutine that starts late can ask in a term that another server began. That is useless, but it is no vote.
 		if recorded := s.term == term && s.vote == s.me; recorded || s.heardTerm < term && s.term == term {
 			c.votes(s, term, &vote{c.now, s, recorded})
 		}
 	}
+	// A goroutine may fill in its request late, once the log has grown.
+	c.calls[id].candidate = slices.MaxFunc([]logEnd{s.campaigns[term].end, s.logEnd()}, logEnd.compare)
 	s.campaigns[term].calls = append(s.campaigns[term].calls, id)
 }
 
@@ -86,7 +92,9 @@ func (c *Checker) answersVote(s *server, r *call, reply event.RPC) {
 	term := r.rpc.Term
 	// A vote in a term that the voter has not adopted is a pre-vote by another name.
 	binding := !r.success || s.term == event.Unknown || s.term >= term
-	c.evidence[voteRPCReading].add(reply.Success != event.Unknown && binding)
+	votes := &c.evidence[voteRPCReading]
+	votes.add(reply.Success != event.Unknown)
+	votes.refuted = votes.refuted || !binding
 	if !r.success || !binding {
 		return
 	}
@@ -128,21 +136,21 @@ func (c *Checker) votes(s *server, term int, second *vote) {
 	case !v.recorded && s.vote != event.Unknown:
 		f.Hint = "The first vote was never stored. Set votedFor whenever a server grants a vote, and when it starts an election."
 	default:
-		f.advise(s.places[event.VotePart], "set votedFor last", "Refuse a vote if votedFor already has another server in this term.")
+		f.advise(s.places[event.VotePart], "set votedFor last", "Refuse a vote if votedFor already has another server in this term, and clear it only when the term increases.")
 	}
 }
 
 // checkLogs compares a candidate's log with that of a voter, which may have changed while its handler ran.
 func (c *Checker) checkLogs(s *server, r *call) {
 	campaign := r.from.campaigns[r.rpc.Term]
-	if campaign == nil || campaign.end.term == event.Unknown || campaign.end.compare(r.voter) >= 0 || campaign.end.compare(s.logEnd()) >= 0 {
+	if campaign == nil || campaign.end.term == event.Unknown || r.candidate.compare(r.voter) >= 0 || r.candidate.compare(s.logEnd()) >= 0 {
 		return
 	}
 	f, first := c.report(staleLogVote, voteRPCReading, logReading)
 	if !first {
 		return
 	}
-	theirs, own := describeEnd(campaign.end), describeEnd(r.voter)
+	theirs, own := describeEnd(r.candidate), describeEnd(r.voter)
 	f.say("%s votes for %s, whose log %s, though its own %s", s.name, r.from.name, theirs, own)
 	f.advise(s.places[event.VotePart], "granted the vote", "Compare the terms of the last entries first: the later term wins, "+
 		"however short its log is. Compare the lengths only if those terms are equal.")
@@ -161,7 +169,7 @@ func describeEnd(end logEnd) string {
 }
 
 func (c *Checker) reportUnsavedVote(s *server, r *call) {
-	f, first := c.report(voteNotSaved, voteRPCReading, termReading, voteReading)
+	f, first := c.report(voteNotSaved, voteRPCReading, termReading, voteReading, saveReading)
 	if !first {
 		return
 	}

@@ -69,7 +69,7 @@ func (c *Checker) answersAppend(s *server, r *call, reply event.RPC) {
 	if !c.saves || s.disk.has(r.rpc.Index, entry.Term) {
 		return
 	}
-	if f, first := c.report(entriesNotSaved, successReading); first {
+	if f, first := c.report(entriesNotSaved, successReading, logSaveReading); first {
 		f.say("%s acknowledges entries up to %d, but the log that it last saved %s", s.name, r.rpc.Index, describeEnd(s.disk.end))
 		f.advise(s.places[event.LogPart], "changed the log", "Call persist after the last change to the log, before the handler returns.")
 		f.cite(s.disk.Moment, "%s saves for the last time. Its log %s.", s.name, describeEnd(s.disk.end))
@@ -140,6 +140,7 @@ func (c *Checker) appended(s *server, from int, place string) {
 		}
 		if known != nil {
 			known.holders |= 1 << s.me
+			c.replicates = c.replicates || known.creator != s
 		}
 	}
 }

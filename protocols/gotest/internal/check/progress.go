@@ -27,12 +27,13 @@ func (c *Checker) explainFailure() {
 	}
 }
 
-// repliesTo returns, for each member, the AppendEntries requests of a leader's term whose replies it has got.
+// repliesTo returns, for each member, the AppendEntries requests of a leader's term whose replies it has got. It leaves out
+// heartbeats that say nothing of the log.
 func (c *Checker) repliesTo(s *server) [][]*call {
 	replies := make([][]*call, len(s.group.members))
 	for i := range c.calls {
 		r := &c.calls[i]
-		answered := r.returned.Event != 0 && r.replyTerm <= s.term
+		answered := r.returned.Event != 0 && r.replyTerm <= s.term && (r.success || r.refusal) && r.rpc.Index != event.Unknown
 		if r.from == s && r.to.group == s.group && r.rpc.Method == event.AppendEntries && r.rpc.Term == s.term && answered {
 			replies[r.to.me] = append(replies[r.to.me], r)
 		}

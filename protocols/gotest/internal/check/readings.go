@@ -17,6 +17,8 @@ const (
 	voteRPCReading                  // has a term, and says whether the vote is granted
 	appendRPCReading                // has the entries of the leader's log, at their indexes
 	successReading                  // an AppendEntries reply has such a field
+	saveReading                     // a save has what is in memory, and not what is about to be
+	logSaveReading                  // and so it is with the log
 	readings
 )
 
@@ -27,6 +29,8 @@ type evidence struct {
 	// doubted says that a log which starts with a snapshot broke Log Matching. Either its index is misread, or the code is wrong, and
 	// then the course's test fails too.
 	doubted bool
+	// refuted says that one event has shown the reading to be wrong, however many agree.
+	refuted bool
 	// renumbered says that Start does not count the log's no-op entries, so that only requests can confirm its indexes.
 	renumbered bool
 }
@@ -55,14 +59,21 @@ func (c *Checker) trusts(r reading, coursePassed bool) bool {
 		return e.agree > 0 && e.differ == 0 && c.trusts(logReading, coursePassed) && c.trusts(appendRPCReading, coursePassed)
 	case successReading:
 		return e.differ == 0 && c.trusts(appendRPCReading, coursePassed)
+	case saveReading:
+		return e.differ == 0
+	case logSaveReading:
+		return e.differ == 0 && c.trusts(saveReading, coursePassed)
 	case appendRPCReading:
 		return e.agree > e.differ*agreementsPerDifference && c.trusts(logReading, coursePassed)
 	}
-	return e.agree > e.differ*agreementsPerDifference
+	return !e.refuted && e.agree > e.differ*agreementsPerDifference
 }
 
 // accepted compares Start's results with the state.
 func (c *Checker) accepted(s *server, e *event.Event) {
+	if e.Index < 0 { // Start is not written yet
+		return
+	}
 	c.evidence[termReading].add(s.term == e.Entry.Term)
 	c.evidence[commitReading].add(s.commit != event.Unknown)
 	s.group.elected = true
@@ -83,12 +94,23 @@ func (c *Checker) accepted(s *server, e *event.Event) {
 // weighEntries compares an AppendEntries request with its sender's log.
 func (c *Checker) weighEntries(s *server, rpc event.RPC) {
 	switch {
-	case rpc.Method != event.AppendEntries || s.first == event.Unknown:
+	case rpc.Method != event.AppendEntries || s.first == event.Unknown || rpc.Entries == 0: // a heartbeat may be an RPC of its own
 	case rpc.Index == event.Unknown:
 		c.evidence[appendRPCReading].add(false)
-	case rpc.Entries > 0 && s.term == rpc.Term && rpc.Index >= s.first:
+	case s.term == rpc.Term && rpc.Index >= s.first:
 		entry, _ := s.at(rpc.Index)
 		c.evidence[appendRPCReading].add(entry == rpc.Last)
+	}
+}
+
+// weighSave looks for code that saves new values first, and assigns them afterwards. Its saves look one step behind.
+func (c *Checker) weighSave(s *server, before state) {
+	switch d := s.disk; {
+	case !d.recent || c.now.At-d.At > causeWindow/10:
+	case s.term > before.term:
+		c.evidence[saveReading].add(d.term > before.term)
+	case s.leads() && s.first == before.first && s.last() > before.last():
+		c.evidence[logSaveReading].add(d.end.index > before.last())
 	}
 }
 
@@ -105,16 +127,20 @@ func (c *Checker) Unchecked(coursePassed bool) (sentences []string) {
 		return append(sentences, "Most of the rules were not checked, because no field of Raft "+
 			"with a name like currentTerm has the term that GetState returns.")
 	}
-	if coursePassed && slices.ContainsFunc(c.servers, func(s *server) bool { return s.group.hasUnseenLeader() }) {
+	if c.replicates && !c.appends || coursePassed && slices.ContainsFunc(c.servers, func(s *server) bool { return s.group.hasUnseenLeader() }) {
 		return append(sentences, "The rules for leaders, the log and commitment were not checked, because no RPC with a name like "+
-			"AppendEntries has a field Term.")
+			"AppendEntries and a field Term was sent.")
 	}
 	if c.missedSave {
 		sentences = append(sentences, "Persistence was not checked, because the state is saved by no method of Persister with a name like Save.")
 	}
+	if fails(saveReading) || fails(logSaveReading) && !fails(logReading) {
+		sentences = append(sentences, "Whether votes and entries are saved in time was not checked, because the state is saved before "+
+			"its fields are assigned. That is right only if the new values are what is saved.")
+	}
 	if fails(voteRPCReading) {
 		sentences = append(sentences, "The rules of elections were not checked, because RequestVote's messages could not be read. "+
-			"They need that name, and the fields Term and VoteGranted.")
+			"They need that name, and the fields Term and VoteGranted. A pre-vote needs a name or a bool like PreVote.")
 	}
 	if fails(voteReading) {
 		sentences = append(sentences, "Whether votes are saved was not checked, because no field of Raft with a name like votedFor has "+
@@ -125,7 +151,8 @@ func (c *Checker) Unchecked(coursePassed bool) (sentences []string) {
 		return append(sentences, "The rules of the log and of commitment were not checked, because the log could not be read. That needs "+
 			"a slice with a name like log, which has each command at the index that Start returns. After a snapshot, it also needs "+
 			"an Index in each entry, or a field like lastIncludedIndex.")
-	case fails(appendRPCReading):
+	case c.evidence[logReading].agree == 0: // Start has accepted no command
+	case fails(appendRPCReading) || c.replicates && c.evidence[appendRPCReading].agree == 0:
 		return append(sentences, "The rules of acknowledgements and of commitment were not checked, because the fields PrevLogIndex "+
 			"and Entries of AppendEntries are missing, or do not agree with the leader's log.")
 	case fails(commitReading) && c.evidence[appendRPCReading].agree > 0:

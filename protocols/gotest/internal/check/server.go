@@ -13,6 +13,7 @@ type group struct {
 	leaders   map[int]*leadership // by term
 	entries   map[position]*record
 	committed []commitment // by index; the first is not used
+	compacted int          // the last index in any snapshot; a server without a mutex can commit and compact between two readings
 	elected   bool         // GetState or Start has said that a member leads
 	killed    bool         // a Raft may do anything after Kill, so nothing more is checked
 }
@@ -129,9 +130,13 @@ func (c *Checker) changed(s *server, next *event.State) {
 	if s.disk.recent && s.first != before.first { // a save in the middle of compaction is misread
 		s.disk.end = s.logEnd()
 	}
+	c.weighSave(s, before)
 	s.disk.recent = false
 	c.termChanged(s, before, next.Places)
 	if s.first == event.Unknown {
+		if before.first != event.Unknown {
+			c.evidence[logReading].add(false)
+		}
 		return
 	}
 	if s.first > before.first && s.leads() {
@@ -142,6 +147,7 @@ func (c *Checker) changed(s *server, next *event.State) {
 	}
 	c.appended(s, next.From, next.Places[event.LogPart])
 	c.commits(s, next.Places[event.CommitPart])
+	s.group.compacted = max(s.group.compacted, s.first-1)
 }
 
 // A removal is entries that left a log, other than for a snapshot that has them.

@@ -63,7 +63,7 @@ const prelude = `package raft; import "labrpc"; type mutex struct{}; func (mutex
 	`type Persister struct{ raftstate []byte }; func (*Persister) RaftStateSize() int { return 0 }; type Log struct{ entries []struct{ Term int } }; ` +
 	`type Raft struct{ mu mutex; peers []*labrpc.ClientEnd; currentTerm, votedFor, other int; log Log; c chan int }` + "\n"
 
-var hookCall = regexp.MustCompile(`ql(?:hooks|loop)\.(\w+)\((?:(?:\d+, )?"raft\.go(:\d+))?`)
+var hookCall = regexp.MustCompile(`ql(?:hooks|loop|jumps)\.(\w+)\((?:(?:\d+, )?"raft\.go(:\d+))?`)
 
 func TestInstrumentedCodeCompilesAndKeepsItsLines(t *testing.T) {
 	for name, c := range map[string]struct{ source, hooks string }{
@@ -71,7 +71,7 @@ func TestInstrumentedCodeCompilesAndKeepsItsLines(t *testing.T) {
 		"loops without spaces":    {"func f() int {for{for{}}}", "Turn:2 Turn:2"},
 		"a range is not hooked":   {"func f() { for range 3 {} }", ""},
 		"labeled loops":           {"func f() int {\nouter:\nfor {\ninner: for i := 0; i < 3; i++ { continue outer; break inner }\n}\n}", "Turn:4 Turn:5"},
-		"goto a loop":             {"func f() {\nagain:\nfor {\ngoto again\n}\n}", ""},
+		"goto a loop":             {"func f() {\nagain:\nfor {\ngoto again\n}\n}", "Turn:5"},
 		"goto past a loop":        {"func f(rf *Raft) {\ngoto end\nfor {}\nrf.mu.Lock()\nend:\n}", "Turn:4 Locks:5"},
 		"adjacent statements":     {"func f(rf *Raft) {rf.mu.Lock();for{rf.currentTerm++};for{};rf.c<-1}", "Locks:2 Turn:2 Assigns:2 Turn:2 Stall:2"},
 		"statements in headers":   {"func f(rf *Raft) {\nif rf.mu.Lock(); true {}\nfor rf.votedFor = 0; ; rf.currentTerm++ {}\nswitch rf.c <- 1; {}\n}", "Turn:4"},

@@ -42,6 +42,8 @@ func (f *File) hookRaftMethod(fn *ast.FuncDecl, in []variable) {
 	switch {
 	case name == "Kill":
 		f.begin(fn, "qlhooks.Kill(%s)", raft)
+	case name == "Snapshot" && len(in) > 1 && in[1].named() && in[1].typ == "int":
+		f.begin(fn, "qlhooks.Snapshot(%s)", in[1].name)
 	case name == "Start" && len(in) == 2 && in[1].named() && f.returns(fn, "int", "int", "bool"):
 		f.begin(fn, "defer qlhooks.Start(%s, %s, %s)", raft, in[1].name, f.resultAddresses(fn))
 	case name == "GetState" && f.returns(fn, "int", "bool"):

@@ -3,6 +3,7 @@ package instrument
 import (
 	"go/ast"
 	"go/token"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -18,7 +19,8 @@ const (
 // hookStatements hooks a function's loops and locks, and in package raft also its sends and its assignments to Raft's state.
 func (f *File) hookStatements(fn *ast.FuncDecl) {
 	var lists [][]ast.Stmt
-	jumpsTo := map[string]bool{}
+	jumpsTo, labels := map[string]bool{}, map[string]bool{}
+	var jumpsBack []ast.Stmt
 	for node := range ast.Preorder(fn.Body) {
 		switch n := node.(type) {
 		case *ast.BlockStmt:
@@ -27,12 +29,18 @@ func (f *File) hookStatements(fn *ast.FuncDecl) {
 			lists = append(lists, n.Body)
 		case *ast.CommClause:
 			lists = append(lists, n.Body)
+		case *ast.LabeledStmt:
+			labels[n.Label.Name] = true
 		case *ast.BranchStmt:
-			if n.Tok == token.GOTO {
-				jumpsTo[n.Label.Name] = true
+			if n.Tok != token.GOTO {
+				continue
+			}
+			if jumpsTo[n.Label.Name] = true; labels[n.Label.Name] {
+				jumpsBack = append(jumpsBack, n)
 			}
 		}
 	}
+	f.hookJumps(fn, jumpsBack)
 	state := f.stateVariables(fn)
 	name, _ := f.signature(fn)
 	for _, s := range slices.Concat(lists...) {
@@ -61,6 +69,16 @@ func (f *File) hookLoop(s ast.Stmt, jumpsTo map[string]bool) {
 	f.insert(s.Pos(), "{ var qlloop qlhooks.Loop; ")
 	f.insert(loop.Body.Lbrace+1, "qlloop.Turn(%s, %d);", f.place(loop.Pos()), turnsMax)
 	f.insert(s.End(), "}")
+}
+
+// hookJumps counts the turns of a function's loops that are made with goto.
+func (f *File) hookJumps(fn *ast.FuncDecl, jumps []ast.Stmt) {
+	if len(jumps) > 0 {
+		f.begin(fn, "var qljumps qlhooks.Loop")
+	}
+	for _, s := range jumps {
+		f.insert(s.Pos(), "qljumps.Turn(%s, %d);", f.place(s.Pos()), pollingTurnsMax)
+	}
 }
 
 // hookLock notes the place of a call such as rf.mu.Lock(). A condition variable's Wait locks too.
@@ -109,6 +127,8 @@ func (f *File) hookChange(s ast.Stmt, state map[string]bool, inHelper bool) {
 		targets = s.Lhs
 	case *ast.IncDecStmt:
 		targets = []ast.Expr{s.X}
+	case *ast.ExprStmt:
+		targets = f.atomicTargets(s.X)
 	}
 	for _, target := range targets {
 		root, field := assigned(target)
@@ -117,6 +137,24 @@ func (f *File) hookChange(s ast.Stmt, state map[string]bool, inHelper bool) {
 		}
 	}
 }
+
+// atomicTargets returns rf.term for rf.term.Store(1) and for atomic.AddInt32(&rf.term, 1).
+func (f *File) atomicTargets(e ast.Expr) []ast.Expr {
+	call, ok := e.(*ast.CallExpr)
+	if !ok || len(call.Args) == 0 {
+		return nil
+	}
+	method, ok := call.Fun.(*ast.SelectorExpr)
+	if !ok || !atomicWrite.MatchString(method.Sel.Name) {
+		return nil
+	}
+	if address, ok := call.Args[0].(*ast.UnaryExpr); ok && f.source(method.X) == "atomic" {
+		return []ast.Expr{address.X}
+	}
+	return []ast.Expr{method.X}
+}
+
+var atomicWrite = regexp.MustCompile(`^(Store|Add|(CompareAnd)?Swap)((Int|Uint)(32|64))?$`)
 
 // assigned returns the variable that an expression starts with, and the field that it changes: rf and log for rf.log[i].Term.
 func assigned(target ast.Expr) (root, field string) {

@@ -23,7 +23,7 @@ const (
 	Replied  // Host has handled Call, with RPC and Detail
 	Returned // Call returns at Host; OK says that it has the reply
 
-	Changed  // Host's Raft has a new State
+	Changed  // Host's Raft has a new State, seen by a goroutine that works on Call, if any
 	Saved    // Host saves its state. State has the term and the vote, and the log's last entry as if it were the only one
 	Accepted // Start returns Index and true at Host; Entry has the term that it returned, and the command
 	Reported // GetState returns the term in Entry, and OK

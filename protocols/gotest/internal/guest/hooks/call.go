@@ -91,11 +91,10 @@ func Dequeue(replyChannel any) {
 }
 
 // Handle replaces labrpc's call of a handler, whose arguments are its receiver, the request and the reply.
-func Handle(method string, handler reflect.Value, in []reflect.Value) {
+func Handle(method string, handler reflect.Value, in []reflect.Value) []reflect.Value {
 	c, _ := kernel.Running.Call.(*Call)
 	if c == nil || c.handled || !strings.HasSuffix(c.name, method) { // between a daemon and the tester
-		handler.Call(in)
-		return
+		return handler.Call(in)
 	}
 	c.handled = true
 	s := servers[in[0].UnsafePointer()]
@@ -107,13 +106,14 @@ func Handle(method string, handler reflect.Value, in []reflect.Value) {
 		s.sample()
 		emit(&event.Event{Kind: event.Received, Host: s.id(), Call: c.id})
 	}
-	handler.Call(in)
+	results := handler.Call(in)
 	if c.id != 0 && s.id() > 0 {
 		s.sample()
 		e := event.Event{Kind: event.Replied, Host: s.id(), Call: c.id}
 		e.RPC, e.Detail = read(c.method, in[2])
 		emit(&e)
 	}
+	return results
 }
 
 // Return ends ClientEnd.Call.

@@ -119,7 +119,11 @@ func (s *server) sample() {
 	state.Places, s.places = s.places, event.Places{event.MatchPart: s.places[event.MatchPart], event.RolePart: s.places[event.RolePart]}
 	if changed || state.Places[event.RolePart] != s.rolePlace {
 		s.rolePlace = state.Places[event.RolePart]
-		emit(&event.Event{Kind: event.Changed, Host: s.id(), State: state})
+		e := event.Event{Kind: event.Changed, Host: s.id(), State: state}
+		if c, ok := kernel.Running.Call.(*Call); ok {
+			e.Call = c.id
+		}
+		emit(&e)
 	}
 }
 
@@ -137,6 +141,13 @@ func Enter(raft any) func() { return serverOf(raft).enter() }
 func Kill(raft any) {
 	if s := serverOf(raft); s.id() > 0 {
 		emit(&event.Event{Kind: event.Killed, Host: s.id()})
+	}
+}
+
+// Snapshot begins Raft.Snapshot.
+func Snapshot(index int) {
+	if layout != nil {
+		layout.ExpectSnapshot(index)
 	}
 }
 

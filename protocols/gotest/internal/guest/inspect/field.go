@@ -25,7 +25,10 @@ type candidate struct {
 }
 
 // candidates lists a struct's fields, outermost first.
-func candidates(t reflect.Type) (all []candidate) {
+func candidates(t reflect.Type) []candidate { return candidatesIn(t, reflect.Value{}) }
+
+// candidatesIn also looks into a log that is behind an interface, if it is given a value of the type.
+func candidatesIn(t reflect.Type, v reflect.Value) (all []candidate) {
 	queue := []candidate{{typ: t}}
 	for ; len(queue) > 0; queue = queue[1:] {
 		parent := queue[0]
@@ -35,6 +38,11 @@ func candidates(t reflect.Type) (all []candidate) {
 		}
 		for f := range s.Fields() {
 			c := candidate{slices.Concat(parent.field, f.Index), parent.name + "." + plain(f.Name), f.Type}
+			if f.Type.Kind() == reflect.Interface && logNames.matches("."+plain(f.Name)) {
+				if log := c.of(v); log.IsValid() && !log.IsNil() {
+					c.typ = log.Elem().Type()
+				}
+			}
 			all, queue = append(all, c), append(queue, c)
 		}
 	}
@@ -86,8 +94,11 @@ func (f field) of(v reflect.Value) reflect.Value {
 		return reflect.Value{}
 	}
 	for _, i := range f {
-		if v = reflect.Indirect(v); !v.IsValid() {
-			return v
+		if v.Kind() == reflect.Interface {
+			v = v.Elem()
+		}
+		if v = reflect.Indirect(v); v.Kind() != reflect.Struct || i >= v.NumField() {
+			return reflect.Value{}
 		}
 		v = v.Field(i)
 	}
@@ -110,10 +121,13 @@ func (f field) int(v reflect.Value) int {
 	return int(v.Uint())
 }
 
-// isInt is true of integers, pointers to them, and those of sync/atomic.
+// isInt is true of integers, pointers to them, those of sync/atomic, and structs that only wrap one.
 func isInt(t reflect.Type) bool {
 	if t = indirect(t); t.PkgPath() == "sync/atomic" && t.Kind() == reflect.Struct {
 		return strings.Contains(t.Name(), "nt32") || strings.Contains(t.Name(), "nt64")
+	}
+	if t.Kind() == reflect.Struct && t.NumField() == 1 {
+		t = t.Field(0).Type
 	}
 	return reflect.Int <= t.Kind() && t.Kind() <= reflect.Uint64
 }

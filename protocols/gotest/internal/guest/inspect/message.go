@@ -37,7 +37,7 @@ func NewMessage(t reflect.Type) *Message {
 // MethodOf says which of Raft's RPCs a method such as "Raft.RequestVote" is.
 func MethodOf(name string) event.Method {
 	switch name = plain(name); {
-	case !strings.HasPrefix(name, "raft.") || strings.Contains(name, "prevote"):
+	case !strings.HasPrefix(name, "raft.") || otherRPCNames.matches(name):
 		return event.Other
 	case strings.Contains(name, "snap"):
 		return event.InstallSnapshot

@@ -18,12 +18,17 @@ type Layout struct {
 	// What a new Raft holds shows its conventions.
 	dummies     int // entries before the first real one
 	initialBase int
+	baseMoves   bool
 	Shift       int // 1 if it counts entries from 0, so that this must be added to its indexes
+
+	// Some logs lose their dummy with the first snapshot. Then the base, or the index in an entry, seems to be one too far.
+	snapshots               []int // the indexes that Snapshot was called with first
+	baseAhead, entriesAhead *bool
 }
 
 // NewLayout examines a Raft that has no state yet.
 func NewLayout(raft reflect.Value) *Layout {
-	fields := candidates(raft.Type())
+	fields := candidatesIn(raft.Type(), raft)
 	l := &Layout{term: termNames.find(fields, isInt), vote: voteNames.find(fields, isInt), commit: commitNames.find(fields, isInt),
 		base: baseNames.find(fields, isInt)}
 	l.log, l.entry = findLog(fields)
@@ -37,6 +42,23 @@ func NewLayout(raft reflect.Value) *Layout {
 		l.Shift = 1
 	}
 	return l
+}
+
+// ExpectSnapshot notes an index up to which the service lets a Raft compact its log.
+func (l *Layout) ExpectSnapshot(index int) {
+	if len(l.snapshots) < snapshotsMax {
+		l.snapshots = append(l.snapshots, index)
+	}
+}
+
+const snapshotsMax = 64
+
+// dropsDummy reports whether a log that seems to start at first, after a dummy, has none. The first compaction decides.
+func (l *Layout) dropsDummy(ahead **bool, first int) bool {
+	if first > 1 && *ahead == nil {
+		*ahead = new(slices.Contains(l.snapshots, first-2) && !slices.Contains(l.snapshots, first-1))
+	}
+	return first > 1 && **ahead
 }
 
 func length(log reflect.Value) int {
@@ -62,11 +84,16 @@ func (l *Layout) start(raft, log reflect.Value) (dummies, first int) {
 	first = 1 + base - l.initialBase
 	if dummies == 1 && l.initialBase == -1 && base > 0 { // the dummy was entry 0, and has been compacted with the others
 		dummies, first = 0, base+1
+	} else if dummies == 1 && l.dropsDummy(&l.baseAhead, first) {
+		dummies, first = 0, first-1
 	}
 	if n := length(log); n > 0 {
 		position := min(dummies, n-1)
 		if index := l.entry.index.int(log.Index(position)); index > 0 {
 			first = index + l.Shift + dummies - position
+			if dummies == 1 && l.dropsDummy(&l.entriesAhead, first) {
+				dummies, first = 0, first-1
+			}
 		}
 	}
 	return dummies, first
@@ -78,10 +105,12 @@ func (l *Layout) End(raft reflect.Value, room *[1]event.Entry) event.State {
 	if l.commit != nil {
 		s.Commit += l.Shift
 	}
-	if l.log == nil {
+	log := l.log.of(raft)
+	// Once there are snapshots, only a base that is in use can say where an empty log starts.
+	l.baseMoves = l.baseMoves || l.base.int(raft) != l.initialBase
+	if l.log == nil || length(log) == 0 && !l.baseMoves && len(l.snapshots) > 0 {
 		return s
 	}
-	log := l.log.of(raft)
 	dummies, first := l.start(raft, log)
 	s.First, s.From = first, first
 	if n := length(log); n > dummies {
