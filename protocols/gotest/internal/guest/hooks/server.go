@@ -156,6 +156,7 @@ func Start(raft, command any, index, term *int, leader *bool) {
 	if s := serverOf(raft); s.id() > 0 && *leader {
 		s.group.commands++
 		s.sample()
+		s.raft.Accepted(*index)
 		entry := event.Entry{Term: *term, Command: inspect.Hash(reflect.ValueOf(command))}
 		emit(&event.Event{Kind: event.Accepted, Host: s.id(), Index: *index, Entry: entry})
 	}

@@ -24,6 +24,7 @@ type Layout struct {
 	// Some logs lose their dummy with the first snapshot. Then the base, or the index in an entry, seems to be one too far.
 	snapshots               []int // the indexes that Snapshot was called with first
 	baseAhead, entriesAhead *bool
+	renumbered              bool // the service's indexes may not be the log's, as when they leave out no-op entries
 }
 
 // NewLayout examines a Raft that has no state yet.
@@ -56,7 +57,7 @@ const snapshotsMax = 64
 // dropsDummy reports whether a log that seems to start at first, after a dummy, has none. The first compaction decides.
 func (l *Layout) dropsDummy(ahead **bool, first int) bool {
 	if first > 1 && *ahead == nil {
-		*ahead = new(slices.Contains(l.snapshots, first-2) && !slices.Contains(l.snapshots, first-1))
+		*ahead = new(!l.renumbered && slices.Contains(l.snapshots, first-2) && !slices.Contains(l.snapshots, first-1))
 	}
 	return first > 1 && **ahead
 }
@@ -152,6 +153,11 @@ func (r *Reader) Read(thorough bool) (s event.State, changed bool) {
 	}
 	s.From, s.Entries = s.First+kept, r.log[kept:]
 	return s, changed || kept != length || kept != len(r.log)
+}
+
+// Accepted notes the index that Start has returned, just after a Read.
+func (r *Reader) Accepted(index int) {
+	r.renumbered = r.renumbered || index != r.end.From+len(r.end.Entries)-1
 }
 
 // readLog brings the copy of the log up to date, and returns how many of its entries were right.
