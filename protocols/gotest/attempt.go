@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"math"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -27,12 +26,13 @@ type attempt struct {
 	seed    uint64
 	checker *check.Checker
 
-	last    check.Moment // the last event
-	failure mark         // the first sign that the course's test fails
-	stop    mark         // what ended the process, if that was not the test
-	spins   []string     // the places of busy loops
-	stalls  []string     // the places of sends that were delayed
-	skipped bool
+	last     check.Moment // the last event
+	failure  mark         // the first sign that the course's test fails
+	stop     mark         // what ended the process, if that was not the test
+	spins    []string     // the places of busy loops
+	stalls   []string     // the places of sends that were delayed
+	warnings []string     // that the course's code printed
+	skipped  bool
 
 	coursePassed bool
 	outcome      outcome.Kind
@@ -79,6 +79,9 @@ func (t *tester) examine(p *process) *attempt {
 		switch e.Kind {
 		case event.Printed:
 			printed, printedAt = append(printed, e.Text), e.At
+			if isWarning(e) && len(a.warnings) < warningsMax {
+				addOnce(&a.warnings, sentence(strings.TrimSpace(e.Text)))
+			}
 			a.skipped = a.skipped || strings.HasPrefix(e.Text, "--- SKIP: ")
 		case event.Stalled:
 			addOnce(&a.stalls, e.Text)
@@ -94,7 +97,24 @@ func (t *tester) examine(p *process) *attempt {
 		}
 	}
 	a.decide(t)
+	a.blameLowerCase()
 	return a
+}
+
+const warningsMax = 3
+
+// isWarning reports whether a printed line is one by which labgob or the test warns of a bug, and goes on.
+func isWarning(e *event.Event) bool {
+	fromTest := e.Host == event.Test && strings.HasPrefix(e.Text, "warning: ") && !strings.Contains(e.Text, "only one CPU")
+	return fromTest || strings.HasPrefix(e.Text, "labgob error: ") || strings.HasPrefix(e.Text, "labgob warning: ")
+}
+
+// blameLowerCase replaces the advice if a field was lost on the way, since code that is right then takes wrong steps.
+func (a *attempt) blameLowerCase() {
+	i := slices.IndexFunc(a.warnings, func(w string) bool { return strings.Contains(w, "lower-case field") })
+	if i >= 0 && a.finding != nil {
+		a.finding.Place, a.finding.Hint = "", "Begin with this, since gob skips a field unless its name has a capital letter: "+a.warnings[i]
+	}
 }
 
 func (a *attempt) decide(t *tester) {
@@ -106,7 +126,7 @@ func (a *attempt) decide(t *tester) {
 	switch {
 	case a.stop.Kind == event.Deadlocked && !(t.NoChecks && a.coursePassed):
 		a.explainDeadlock()
-	case a.stop.Kind == event.Died && a.isPanic() && (!a.failure.happened() || a.failure.Moment.At+printWindow > a.stop.Moment.At):
+	case a.panicked():
 		a.explainPanic()
 	case a.failure.happened():
 	case a.stop.Kind == event.TimedOut:
@@ -121,13 +141,21 @@ func (a *attempt) decide(t *tester) {
 	}
 }
 
+// panicked reports whether a panic is what failed the test. One in the test's own goroutine makes it fail a moment before.
+func (a *attempt) panicked() bool {
+	return a.stop.Kind == event.Died && a.isPanic() && (!a.failure.happened() || a.failure.Moment.At+printWindow > a.stop.Moment.At)
+}
+
 // isFirst reports whether a moment comes before the course's test fails. Whatever follows may be a result of its cleaning up.
 func (a *attempt) isFirst(m check.Moment) bool {
 	return !a.failure.happened() || m.Event < a.failure.Moment.Event
 }
 
-// notes returns what the hooks did to the run that its reader should know.
+// notes returns the course's warnings, and what the hooks did to the run that its reader should know.
 func (a *attempt) notes() (notes []string) {
+	for _, warning := range a.warnings {
+		notes = append(notes, "The course's code printed: "+warning)
+	}
 	for _, place := range a.spins {
 		if a.finding == nil || a.finding.Place != place {
 			notes = append(notes, "The loop at "+engine.Plain(place)+" never waits, so in real time it uses a whole core. Here it was made to "+
@@ -153,8 +181,6 @@ func (a *attempt) output() string {
 	return recording.PlainLines(b.String() + a.stderr)
 }
 
-var logTime = regexp.MustCompile(`^\d{4}/\d\d/\d\d \d\d:\d\d:\d\d(\.\d+)? `)
-
 // symptom says what the course's test made of the run.
 func (a *attempt) symptom() string {
 	switch {
@@ -164,7 +190,7 @@ func (a *attempt) symptom() string {
 		return "The course's test passed, although this run was unsafe."
 	case a.coursePassed:
 		return "The course's test passed."
-	case a.stop.Kind == event.Died && a.isPanic() && a.isFirst(check.Moment{Event: a.stop.Moment.Event - 2}):
+	case a.panicked():
 		return fmt.Sprintf("The course's test ended at %s with %s", seconds(a.stop.Moment.At), sentence(a.panicMessage()))
 	case a.failure.happened():
 		return fmt.Sprintf("The course's test failed at %s: %s", seconds(a.failure.Moment.At), sentence(a.failure.message()))
@@ -183,7 +209,7 @@ func (m *mark) message() string {
 	} else if len(m.printed) > 0 {
 		text = m.printed[len(m.printed)-1]
 	}
-	return cmp.Or(logTime.ReplaceAllString(strings.Join(strings.Fields(text), " "), ""), "it gave no reason")
+	return cmp.Or(tracer.WithoutTime(strings.Join(strings.Fields(text), " ")), "it gave no reason")
 }
 
 const symptomBytesMax = 300
@@ -213,12 +239,12 @@ func (a *attempt) publish() *Run {
 		for _, c := range citations {
 			r.Finding.Why = append(r.Finding.Why, seconds(run.Steps[run.Step(c)].At)+" "+engine.Plain(c.Text))
 		}
-		recorded = &trace.Finding{Kind: f.Kind, Text: f.Text, Hint: f.Hint, Rule: f.Says, Lesson: f.Lesson, Symptom: r.Symptom, Detail: a.detail,
+		recorded = &trace.Finding{Kind: f.Kind, Text: f.Text, Hint: f.Hint, Rule: f.Says, Lesson: f.Lesson, Symptom: r.Symptom + " The recording stops at this step.", Detail: a.detail,
 			Evidence: citations}
 	case a.skipped:
 		recorded = &trace.Finding{Kind: "test skipped", Text: "the test skipped itself"}
 	case !a.coursePassed:
-		recorded = &trace.Finding{Kind: "the course's test failed", Text: a.failure.message()}
+		recorded = &trace.Finding{Kind: "the course's test failed", Text: a.failure.message(), Hint: strings.Join(a.notes(), " ")}
 	}
 	if a.outcome == outcome.NotChecked {
 		recorded.Severity = trace.NotChecked

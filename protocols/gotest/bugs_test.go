@@ -66,6 +66,9 @@ func unsafeBugs() []unsafeBug {
 		{"no-backup", "Agreement", "follower never catches up", "", `with prevLogIndex \d+\. .* rejection.* tries again`, false},
 		{"slow-backup", "Unreliable", "follower catches up too slowly", "", `first rejection.* gets the last`, false},
 		{"no-self-count", "Agreement|Crashes", "entry never committed", "", `acknowledgement .* makes a majority, but`, false},
+		{"lazy-follower", "Agreement", "entry never applied", "", `advances its commit index`, false},
+		{"parallel-apply", "Agreement", "applied out of order", "", `sends entry \d+ on applyCh.* sends entry \d+ on applyCh`, false},
+		{"apply-index", "Agreement", "applied with the wrong index", "", `on applyCh with the index 0`, false},
 	}
 }
 
@@ -76,13 +79,14 @@ func stuckBugs() []stuckBug {
 	return []stuckBug{
 		{"relock", "deadlock", "wrong: relock", `^s\d waits at .* by the same goroutine`, "would hang"},
 		{"no-unlock", "deadlock", "", `by a goroutine that has ended`, "would hang"},
+		{"locked-call", "deadlock", "wrong: locked-call", `waits for an RPC at`, "would hang"},
 		{"endless", "endless loop", "wrong: endless", `never leaves the loop`, "would hang"},
 		{"panic", "panic", "wrong: panic", `^s\d panics at follower.go:\d+: runtime error: index out of range`, "ended at .* with panic: runtime error"},
 	}
 }
 
 func TestEveryBugOfTheFixtureIsTested(t *testing.T) {
-	tested := []string{"busy", "recursion", "silent", "litter", "socket"}
+	tested := []string{"busy", "recursion", "silent", "litter", "socket", "lower-case"}
 	for _, bug := range unsafeBugs() {
 		tested = append(tested, bug.name)
 	}
@@ -244,6 +248,16 @@ func (bug stuckBug) place(t *testing.T) string {
 	file, line, _ := strings.Cut(lineWith(t, "wrong: "+bug.name), ":")
 	n, _ := strconv.Atoi(line)
 	return file + ":" + strconv.Itoa(n-3)
+}
+
+func TestTheCoursesWarningOfALowerCaseFieldComesFirst(t *testing.T) {
+	t.Parallel()
+	r := searchLab(t, "raft", Options{Run: "Election"}, "BUG=lower-case")
+	run := failedRun(t, r)
+	wantMatch(t, "the notes", strings.Join(r.Notes, "\n"), "printed: labgob error: lower-case field term")
+	wantMatch(t, "the hint", run.Finding.Hint, "capital letter: labgob error")
+	wantMatch(t, "the text", run.Finding.Text, `^s0 panics at side_effects.go`)
+	wantMatch(t, "the symptom", run.Symptom, "ended at .* with panic: in Make")
 }
 
 func TestABusyLoopPassesWithANote(t *testing.T) {

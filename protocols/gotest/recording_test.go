@@ -30,7 +30,7 @@ func checkRecording(t *testing.T, run *Run, result outcome.Kind) *recording.Reco
 		return r
 	}
 	e := r.Explanation
-	got, want := []string{e.Title, v.Text, e.Hint, e.Rule, e.Lesson, e.Symptom}, []string{f.Kind, f.Text, f.Hint, f.Rule, f.Lesson, run.Symptom}
+	got, want := []string{e.Title, v.Text, e.Hint, e.Rule, e.Lesson, e.Symptom}, []string{f.Kind, f.Text, f.Hint, f.Rule, f.Lesson, run.Symptom + " The recording stops at this step."}
 	for _, c := range e.Citations {
 		got = append(got, c.Text)
 		// A sentence begins with the server that acts.
@@ -139,7 +139,7 @@ func compareLogWithMessages(t *testing.T, r *recording.Recording) (accepted int)
 			continue
 		}
 		var term, leader, prev, prevTerm, entries int
-		_, err := fmt.Sscanf(r.Messages[step.Message-1].Detail, "Term=%d LeaderId=%d PrevLogIndex=%d PrevLogTerm=%d Entries=[%d]",
+		_, err := fmt.Sscanf(r.Messages[step.Message-1].Detail, "Term=%d LeaderId=%d PrevLogIndex=%d PrevLogTerm=%d len(Entries)=%d",
 			&term, &leader, &prev, &prevTerm, &entries)
 		must(t, err)
 		shown := slices.Concat(shownAround(r, i, "log"), shownAround(r, i, "snapshot"))

@@ -28,9 +28,9 @@ func (a *attempt) explain(kind, place, text, hint string, traces ...string) {
 }
 
 var library = regexp.MustCompile(`^(runtime|internal|sync|time|testing|reflect|os|syscall|fmt|log|encoding|bytes|strings|sort|slices|maps|math|` +
-	`context|container|io|bufio|net|main|quorumlab)[./]|^panic\(`)
+	`context|container|io|bufio|net|main|quorumlab)[./]|^panic\(|(^|/)(labrpc|labgob|tester1)[./]`)
 
-// isCheckouts reports whether a function, as a stack trace names it, is the checkout's own.
+// isCheckouts reports whether a function, as a stack trace names it, is the checkout's own, and no part of the course's plumbing.
 func isCheckouts(function string) bool { return !library.MatchString(function) }
 
 // who names the server whose goroutine stopped the run.
@@ -44,6 +44,7 @@ func (a *attempt) who() string {
 func (a *attempt) explainDeadlock() {
 	waiter, holder := stacks.Goroutine(a.stop.Detail, a.stop.Index), stacks.Goroutine(a.stop.Detail, a.stop.Peer)
 	waits, holds, locked := stacks.Line(waiter, isCheckouts), stacks.Line(holder, isCheckouts), a.stop.Text
+	call := strings.Index(holder, "labrpc.(*ClientEnd).Call(")
 	facts := fmt.Sprintf("%s waits at %s for a mutex that was locked at %s", a.who(), waits, locked)
 	switch state := stacks.State(holder); {
 	case locked == "" || waiter == holder && locked == waits && strings.Contains(state, "RWMutex"):
@@ -62,6 +63,10 @@ func (a *attempt) explainDeadlock() {
 	case strings.Contains(state, "Mutex"):
 		a.explain("deadlock", holds, facts+", by a goroutine that waits for another mutex at "+holds,
 			"Take mutexes in the same order everywhere, or unlock one before taking the next.", holder, waiter)
+	case call >= 0:
+		holds = stacks.Line(holder[call:], isCheckouts)
+		a.explain("deadlock", holds, facts+", by a goroutine that waits for an RPC at "+holds,
+			"Unlock before Call, and lock again after it. The other server may be waiting for this one in the same way.", holder, waiter)
 	default:
 		a.explain("deadlock", holds, fmt.Sprintf("%s, by a goroutine that is blocked at %s (%s)", facts, holds, state),
 			"Unlock before anything that can block, such as a send on applyCh, and on every path after "+locked+".", holder, waiter)

@@ -26,8 +26,8 @@ func TestStateThatCannotBeReadIsNeitherAPassNorAnAlarm(t *testing.T) {
 		"name of AppendEntries": {[]string{`\bAppendEntries\b`, "Push"}, []string{"no RPC with a name like AppendEntries"}, nil},
 		"names of RequestVote and Save": {[]string{`\bRequestVote\b`, "Canvass", `\bSave\(`, "Store("},
 			[]string{"a name like Save", "RequestVote's messages could not be read"}, nil},
-		"entries of a request": {[]string{`(Entries +)\[\]entry\n\tLeaderCommit`, "Cells []entry\n\tLeaderCommit", `args\.Entries`, "args.Cells"},
-			[]string{"PrevLogIndex and Entries"}, nil},
+		"entries of a request": {[]string{`(Entries +)\[\]entry\n\tLeaderCommit`, "Cells [][]entry\n\tLeaderCommit", `args\.Entries`, "args.Cells[0]",
+			`j.after\(prev\), rf.committedIdx`, "[][]entry{j.after(prev)}, rf.committedIdx"}, []string{"PrevLogIndex and Entries"}, nil},
 		"start of an empty log": {slices.Concat(indexedEntries, []string{`snapshotIndex`, "cut", field, "$0\tlastIncludedIndex int\n"}),
 			[]string{"the log could not be read"}, nil},
 		"saved before it is assigned": {[]string{

@@ -3,6 +3,7 @@ package program
 import (
 	"fmt"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -17,7 +18,7 @@ func (r *gotestReport) writeGradescope() error {
 		tests = append(tests, r.gradescopeTest(t))
 	}
 	summary := slices.Concat([]string{"The tests ran in virtual time. Each earns a point if it passes with every seed."}, r.Unchecked, r.Notes)
-	return os.WriteFile(r.flags.gradescope, grading.GradescopeResults(strings.Join(summary, "\n"), tests), 0o644)
+	return writeResults(r.flags.gradescope, strings.Join(summary, "\n"), tests)
 }
 
 func (r *gotestReport) gradescopeTest(t *reportedTest) grading.GradescopeTest {
@@ -42,5 +43,12 @@ func (r *gotestReport) gradescopeTest(t *reportedTest) grading.GradescopeTest {
 
 // writeGradescopeProblem writes results.json for a submission whose tests could not run, such as one that does not compile.
 func writeGradescopeProblem(path string, problem error) error {
-	return os.WriteFile(path, grading.GradescopeResults("No test could run: "+problem.Error(), []grading.GradescopeTest{}), 0o644)
+	return writeResults(path, "No test could run: "+problem.Error(), []grading.GradescopeTest{})
+}
+
+func writeResults(path, summary string, tests []grading.GradescopeTest) error {
+	if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
+		return err
+	}
+	return os.WriteFile(path, grading.GradescopeResults(summary, tests), 0o644)
 }

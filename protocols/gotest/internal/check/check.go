@@ -47,9 +47,13 @@ type Checker struct {
 	evidence [readings]evidence
 	findings []*Finding // the first of each kind
 
+	failed     bool // the course's test has
 	saves      bool // some server has saved its state
 	replicates bool // some entry has been copied
 	appends    bool // some AppendEntries request has been recognized
+
+	jumps      []jump
+	misapplied *Finding // it counts only if the course's test fails
 
 	// These are signs of code that has no hook.
 	missedMake, missedSave bool
@@ -86,8 +90,17 @@ func (c *Checker) Step(number int, e *event.Event) {
 		return
 	}
 	switch e.Kind {
-	case event.Failed:
-		c.explainFailure()
+	case event.Failed, event.Exited:
+		if !e.OK && !c.failed {
+			c.failed = true
+			c.explainFailure()
+		}
+	case event.Printed:
+		c.printed(e)
+	case event.Applied:
+		c.applied(s, e)
+	case event.Awaited:
+		s.awaited = true
 	case event.Killed:
 		s.group.killed = true
 	case event.Made:

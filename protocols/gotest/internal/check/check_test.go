@@ -48,7 +48,7 @@ func (s script) wantNoFinding(t *testing.T) {
 	}
 }
 
-func TestACandidateIsJudgedByTheLogThatItHasWhenItAsks(t *testing.T) {
+func TestACandidateIsComparedByTheLogThatItHasWhenItAsks(t *testing.T) {
 	s, log, ask := newScript(), []event.Entry{{Term: 1}}, event.RPC{Method: event.RequestVote, Term: 2}
 	s.set(1, 0, state{term: 2, first: 1})
 	s.deliver(1, 3, ask)

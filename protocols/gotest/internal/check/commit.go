@@ -53,7 +53,7 @@ func (c *Checker) commits(s *server, place string) {
 	if g.commitment(top).Event == 0 && top > g.compacted {
 		c.checkNewCommit(s, position{top, s.termAt(top)}, place)
 	}
-	s.checkedUpTo = top
+	s.checkedUpTo, s.committedAt = top, c.now
 	if missing := top + 1 - len(g.committed); missing > 0 {
 		g.committed = append(g.committed, make([]commitment, missing)...)
 	}

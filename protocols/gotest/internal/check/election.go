@@ -255,6 +255,9 @@ func (c *Checker) reportNoMajority(s *server, r *call, grants []*call) {
 			f.cite(r.replied, "%s grants %s its vote in term %d, and the reply is delayed.", r.to.name, s.name, r.rpc.Term)
 		}
 		f.cite(r.returned, "%s gets a vote from %s, which is for term %d and not %d.", s.name, r.to.name, r.rpc.Term, term)
+		if earlier := c.grants(s, r.rpc.Term); i == 0 && len(grants)+len(late) < size/2 {
+			f.cite(r.returned, "That makes %d votes for the election that it has given up.", len(earlier)+1)
+		}
 		hint = "It counted a late reply from an earlier election. After Call returns, ignore the reply unless currentTerm is still the request's term."
 	}
 	f.advise(s.places[event.RolePart], "set its role", hint)

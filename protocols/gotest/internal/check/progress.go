@@ -7,7 +7,7 @@ import (
 	"quorumlab/protocols/gotest/internal/guest/event"
 )
 
-// No moment of a run breaks liveness. So these checks run only once the course's test has failed, and look for a leader that has
+// No moment of a run breaks liveness. So these checks run only once the course's test has failed, and look for a server that has
 // been stuck until then.
 const (
 	stuckFor      = 2 * time.Second
@@ -15,8 +15,17 @@ const (
 )
 
 func (c *Checker) explainFailure() {
+	if c.misapplied != nil && !c.evidence[logReading].renumbered {
+		c.findings, c.misapplied = append(c.findings, c.misapplied), nil
+	}
 	for _, s := range c.servers {
-		if s.group == nil || s.group.killed || s.role() != "leader" {
+		if s.group == nil || s.group.killed {
+			continue
+		}
+		if !c.evidence[logReading].renumbered {
+			c.checkApplyProgress(s)
+		}
+		if s.role() != "leader" {
 			continue
 		}
 		replies := c.repliesTo(s)

@@ -27,7 +27,8 @@ type evidence struct {
 	agree, differ int
 
 	// doubted says that a log which starts with a snapshot broke Log Matching. Either its index is misread, or the code is wrong, and
-	// then the course's test fails too.
+	// then the course's test fails too. Of saves, it says that one came just before the term changed, and another just after. That is
+	// so with a setter for each field, which is read rightly, and with saves that are one step behind, which look like a bug.
 	doubted bool
 	// refuted says that one event has shown the reading to be wrong, however many agree.
 	refuted bool
@@ -60,7 +61,7 @@ func (c *Checker) trusts(r reading, coursePassed bool) bool {
 	case successReading:
 		return e.differ == 0 && c.trusts(appendRPCReading, coursePassed)
 	case saveReading:
-		return e.differ == 0
+		return e.differ == 0 && !(e.doubted && slices.ContainsFunc(c.findings, func(f *Finding) bool { return f.Says == persistentState }))
 	case logSaveReading:
 		return e.differ == 0 && c.trusts(saveReading, coursePassed)
 	case appendRPCReading:
@@ -109,6 +110,7 @@ func (c *Checker) weighSave(s *server, before state) {
 	case !d.recent || c.now.At-d.At > causeWindow/10:
 	case s.term > before.term:
 		c.evidence[saveReading].add(d.term > before.term)
+		c.evidence[saveReading].doubted = c.evidence[saveReading].doubted || c.now.At-d.unchangedAt < causeWindow/100
 	case s.leads() && s.first == before.first && s.last() > before.last():
 		c.evidence[logSaveReading].add(d.end.index > before.last())
 	}
@@ -150,7 +152,7 @@ func (c *Checker) Unchecked(coursePassed bool) (sentences []string) {
 	case fails(logReading):
 		return append(sentences, "The rules of the log and of commitment were not checked, because the log could not be read. That needs "+
 			"a slice with a name like log, which has each command at the index that Start returns. After a snapshot, it also needs "+
-			"an Index in each entry, or a field like lastIncludedIndex.")
+			"an Index in each entry, or a field like lastIncludedIndex. If you have those, check the index that Start returns.")
 	case c.evidence[logReading].agree == 0: // Start has accepted no command
 	case fails(appendRPCReading) || c.replicates && c.evidence[appendRPCReading].agree == 0:
 		return append(sentences, "The rules of acknowledgements and of commitment were not checked, because the fields PrevLogIndex "+

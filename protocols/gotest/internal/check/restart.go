@@ -25,6 +25,7 @@ func (c *Checker) made(s *server, e *event.Event) {
 
 func (s *server) crash(now Moment) {
 	s.crashed, s.heard, s.checkedUpTo, s.followed = now, 0, 0, s.term
+	s.applied, s.awaited = application{}, false
 	// A candidate that did not win has told nobody of its own vote.
 	if v := s.votes[s.term]; v != nil && v.candidate == s && !s.leads() {
 		delete(s.votes, s.term)
@@ -36,7 +37,11 @@ func (s *server) save(state *event.State, now Moment) {
 	if len(state.Entries) > 0 {
 		end = logEnd{state.From, state.Entries[0].Term}
 	}
-	s.disk = disk{Moment: now, term: state.Term, vote: state.Vote, end: end, recent: true}
+	unchangedAt := s.disk.unchangedAt
+	if state.Term == s.term && state.Vote == s.vote {
+		unchangedAt = now.At
+	}
+	s.disk = disk{Moment: now, term: state.Term, vote: state.Vote, end: end, recent: true, unchangedAt: unchangedAt}
 }
 
 // has reports whether a disk can have an entry.

@@ -11,6 +11,7 @@ const (
 	persistentState = "Figure 2, persistent state: currentTerm, votedFor and the log are on stable storage before a server responds to an RPC."
 	oneVote         = "Figure 2, RequestVote, rule 2: grant a vote only if votedFor is null or this candidate"
 	commitRule      = "Figure 2, rules for leaders: set commitIndex to N only if a majority has matchIndex ≥ N, and entry N is from the current term."
+	applyRule       = "Figure 2, rules for all servers: while commitIndex > lastApplied, increment lastApplied and apply the entry at that index."
 	conflictRule    = "Figure 2, AppendEntries, rule 3: delete an entry and those after it only if it conflicts with a new one, which has the same index and another term."
 )
 
@@ -36,6 +37,10 @@ var (
 	wrongIndex          = Rule{"entry at the wrong index", "Figure 2, AppendEntries, rule 4: append only the entries that are not already in the log. They follow prevLogIndex.", "replicated-log"}
 	stuckRepair         = Rule{"follower never catches up", "Figure 2, rules for leaders: if AppendEntries fails because the logs differ, decrement nextIndex and retry.", "replicated-log"}
 	slowRepair          = Rule{"follower catches up too slowly", "§5.3: a rejection can name the conflicting term and its first index, so that the leader skips that term at once. The course's tests need this.", "replicated-log"}
+
+	appliedOutOfOrder = Rule{"applied out of order", applyRule, "replicated-log"}
+	wrongApplyIndex   = Rule{"applied with the wrong index", applyRule, "replicated-log"}
+	neverApplied      = Rule{"entry never applied", applyRule, "replicated-log"}
 
 	minorityCommit = Rule{"committed without a majority", commitRule, "replicated-log"}
 	oldTermCommit  = Rule{"old entry committed by counting", commitRule, "commit-is-a-promise"}

@@ -40,7 +40,10 @@ type server struct {
 	campaigns   map[int]*campaign // by term
 	followed    int               // the latest term in which it accepted a leader
 	acked       acknowledgement
-	checkedUpTo int // the commit index that was last checked
+	committedAt Moment      // when its commit index last advanced
+	applied     application // the latest since it started
+	awaited     bool        // the test is ready for the next
+	checkedUpTo int         // the commit index that was last checked
 }
 
 // state is what a server has in memory. A crash leaves it as it was.
@@ -57,9 +60,10 @@ type state struct {
 // A disk is the state that a server had when it last saved.
 type disk struct {
 	Moment
-	term, vote int
-	end        logEnd
-	recent     bool // no state has been read since
+	term, vote  int
+	end         logEnd
+	unchangedAt time.Duration // of the latest save that had the term and the vote as last read
+	recent      bool          // no state has been read since
 }
 
 // A logEnd is a log's last entry.

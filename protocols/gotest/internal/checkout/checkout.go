@@ -55,7 +55,7 @@ func open(ctx context.Context, dir, temp string) (*checkout, error) {
 		absolute, err = filepath.EvalSymlinks(absolute)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("there is no folder %s; name the folder of a lab, such as src/raft", dir)
+		return nil, fmt.Errorf("there is no folder %s; name the folder of a lab, such as %s", dir, suggestion(filepath.Dir(dir)))
 	}
 	p, _ := build.ImportDir(absolute, 0) // the compiler reports what is wrong with a file
 	if len(p.TestGoFiles)+len(p.XTestGoFiles)+len(p.InvalidGoFiles) == 0 {

@@ -88,7 +88,7 @@ func TestInstrumentedCodeCompilesAndKeepsItsLines(t *testing.T) {
 		"named and blank results": {"func (rf *Raft) Start(c any) (_, term int,\n_ bool) {\nreturn\n}", "Enter Start"},
 		"shadowed results":        {"func (rf *Raft) GetState() (term int, _ bool) { { term := 1; return term, true } }", "Enter GetState"},
 		"unnamed parameters":      {"func (*Raft) GetState() (int, bool) { for {} }\nfunc (rf *Raft) Start(any) (int, int, bool) { panic(0) }", "Turn:2 Enter"},
-		"Make":                    {"func Make(p []*labrpc.ClientEnd, me int,\nps *Persister)*Raft{return nil}", "Make"},
+		"Make":                    {"func Make(p []*labrpc.ClientEnd, me int,\nps *Persister, c chan int)*Raft{return nil}", "Make"},
 		"a service":               {"func StartKV(p []*labrpc.ClientEnd, me int, ps *Persister) {}", "Construct"},
 	} {
 		for style, restyle := range map[string]func(string) string{

@@ -23,8 +23,8 @@ func (f *File) hookServer(fn *ast.FuncDecl) {
 	persister := slices.IndexFunc(in, func(v variable) bool { return strings.HasSuffix(v.typ, "Persister") })
 	switch {
 	case fn.Recv != nil || peers < 0 || persister < 0 || !allNamed([]variable{in[peers], in[persister]}):
-	case name == "Make" && len(in) > 2 && in[1].named() && fn.Type.Results.NumFields() == 1:
-		f.begin(fn, "defer qlhooks.Make(%s, int(%s), %s)(%s)", in[peers].name, in[1].name, in[persister].name, f.resultAddresses(fn))
+	case name == "Make" && len(in) > 3 && allNamed(in[:4]) && strings.Contains(in[3].typ, "chan") && fn.Type.Results.NumFields() == 1:
+		f.begin(fn, "defer qlhooks.Make(%s, int(%s), %s, %s)(%s)", in[peers].name, in[1].name, in[persister].name, in[3].name, f.resultAddresses(fn))
 	case me >= 0:
 		f.begin(fn, "defer qlhooks.Construct(%s, me)()", in[peers].name)
 	}

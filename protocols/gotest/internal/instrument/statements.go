@@ -48,6 +48,7 @@ func (f *File) hookStatements(fn *ast.FuncDecl) {
 		f.hookLock(s)
 		if f.syntax.Name.Name == "raft" && !strings.HasPrefix(name, "Persister.") { // its field raftstate is no role
 			f.hookChange(s, state, f.isHelper(fn))
+			f.hookApplier(s)
 		}
 	}
 }
@@ -69,6 +70,15 @@ func (f *File) hookLoop(s ast.Stmt, jumpsTo map[string]bool) {
 	f.insert(s.Pos(), "{ var qlloop qlhooks.Loop; ")
 	f.insert(loop.Body.Lbrace+1, "qlloop.Turn(%s, %d);", f.place(loop.Pos()), turnsMax)
 	f.insert(s.End(), "}")
+}
+
+// hookApplier hooks the tester's `for m := range applyCh`.
+func (f *File) hookApplier(s ast.Stmt) {
+	if loop, ok := s.(*ast.RangeStmt); ok && f.source(loop.X) == "applyCh" && loop.Key != nil && f.source(loop.Key) != "_" {
+		f.insert(s.Pos(), "qlhooks.Awaits(applyCh);")
+		f.insert(loop.Body.Lbrace+1, "qlhooks.Applies(applyCh, %s);", f.source(loop.Key))
+		f.insert(loop.Body.Rbrace, ";qlhooks.Awaits(applyCh)")
+	}
 }
 
 // hookJumps counts the turns of a function's loops that are made with goto.

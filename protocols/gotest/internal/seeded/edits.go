@@ -61,7 +61,7 @@ func reports() []edit {
 			"$0 if kernel.Print != nil && f != nil && (f.pfd.Sysfd == 1 || f.pfd.Sysfd == 2) { kernel.Print(b); return len(b), nil }"},
 		{"os/proc.go", "\truntime_beforeExit(code)\n", "\tif kernel.Exit != nil { kernel.Exit(code) };$0"},
 		{"testing/testing.go", "func (c *common) Fail() {", "$0 if kernel.Fail != nil { kernel.Fail() }"},
-		{"runtime/panic.go", "func gopanic(e any) {", "$0 kernel.Running.Panicked = kernel.Running.Server"},
+		{"runtime/panic.go", "func gopanic(e any) {", "$0 if s := kernel.Running.Server; s != nil { kernel.Running.Panicked = s }"},
 		{"runtime/panic.go", "func startpanic_m() bool {", "$0 seededDie()"},
 		{"runtime/signal_unix.go", "func sighandler(sig uint32, info *siginfo, ctxt unsafe.Pointer, gp *g) {",
 			"$0 if sig == _SIGXCPU { sig = _SIGQUIT }"},

@@ -4,6 +4,7 @@ package tracer
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -171,6 +172,11 @@ func (t *tracer) show(id int) {
 	h.shown = fields
 }
 
+var logTime = regexp.MustCompile(`^\d{4}/\d\d/\d\d \d\d:\d\d:\d\d(\.\d+)? `)
+
+// WithoutTime removes the date that package log puts before a line. In virtual time, it is in 2009.
+func WithoutTime(line string) string { return logTime.ReplaceAllString(line, "") }
+
 // print adds whole lines. Those of package testing say nothing about the run.
 func (t *tracer) print(e *event.Event) {
 	h, name := t.host(e.Host), t.host(e.Host).name
@@ -184,7 +190,7 @@ func (t *tracer) print(e *event.Event) {
 	}
 	h.line = rest
 	for line := range strings.SplitSeq(whole, "\n") {
-		if line = strings.TrimSpace(line); line == "" || name == testHost && (strings.HasPrefix(line, "=== ") || line == "PASS") {
+		if line = WithoutTime(strings.TrimSpace(line)); line == "" || name == testHost && (strings.HasPrefix(line, "=== ") || line == "PASS") {
 			continue
 		}
 		if name == testHost {

@@ -46,7 +46,7 @@ func (e *Event) walk(c *codec) {
 		for i := range length(c, &e.Peers) {
 			c.ints(&e.Peers[i])
 		}
-	case Accepted, Reported:
+	case Accepted, Reported, Applied:
 		c.ints(&e.Entry.Term, &e.Entry.Command)
 	case Sent, Replied:
 		r := &e.RPC

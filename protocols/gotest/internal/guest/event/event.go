@@ -26,6 +26,8 @@ const (
 	Changed  // Host's Raft has a new State, seen by a goroutine that works on Call, if any
 	Saved    // Host saves its state. State has the term and the vote, and the log's last entry as if it were the only one
 	Accepted // Start returns Index and true at Host; Entry has the term that it returned, and the command
+	Applied  // the test receives a message from Host with Index: with OK the command in Entry, and otherwise a snapshot
+	Awaited  // the test waits for the next one
 	Reported // GetState returns the term in Entry, and OK
 
 	Printed // Text was written to standard output or standard error

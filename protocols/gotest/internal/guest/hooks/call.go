@@ -3,6 +3,7 @@ package hooks
 import (
 	"reflect"
 	"strings"
+	"time"
 
 	"quorumlab/protocols/gotest/internal/guest/event"
 	"quorumlab/protocols/gotest/internal/guest/inspect"
@@ -12,18 +13,20 @@ import (
 // A Call is one RPC. It follows its request as a part of each goroutine's owner: across labrpc's channel by Queue and Dequeue, and
 // across a socket with the bytes.
 type Call struct {
-	id      int // 0 if its sender had crashed
-	end     *end
-	sender  *server
-	name    string // "Raft.RequestVote"
-	method  event.Method
-	handled bool
-	outer   any // the call that the sender's goroutine was serving
+	id       int // 0 if its sender had crashed
+	end      *end
+	sender   *server
+	name     string // "Raft.RequestVote"
+	method   event.Method
+	saveTime time.Duration // that its reply waits for
+	handled  bool
+	outer    any // the call that the sender's goroutine was serving
 }
 
 var (
 	calls    int
 	inFlight int
+	saves    int               // of all servers
 	queued   = map[any]*Call{} // by reply channel
 	methods  = map[string]event.Method{}
 	messages = map[reflect.Type]*inspect.Message{}
@@ -86,7 +89,7 @@ func Dequeue(replyChannel any) {
 	if c := queued[replyChannel]; c != nil {
 		delete(queued, replyChannel)
 		kernel.Running.Call = c
-		c.end.travel()
+		c.end.travel(0)
 	}
 }
 
@@ -106,12 +109,16 @@ func Handle(method string, handler reflect.Value, in []reflect.Value) []reflect.
 		s.sample()
 		emit(&event.Event{Kind: event.Received, Host: s.id(), Call: c.id})
 	}
+	savesBefore := saves
 	results := handler.Call(in)
 	if c.id != 0 && s.id() > 0 {
 		s.sample()
 		e := event.Event{Kind: event.Replied, Host: s.id(), Call: c.id}
 		e.RPC, e.Detail = read(c.method, in[2])
 		emit(&e)
+		if refused := e.RPC.Method != event.Other && e.RPC.Success == 0; saves > savesBefore && !refused && c.end.from != nil {
+			c.saveTime = c.end.from.saveTime()
+		}
 	}
 	return results
 }
@@ -123,7 +130,7 @@ func (c *Call) Return(ok *bool) {
 	}
 	kernel.Running.Call = c.outer
 	if *ok {
-		c.end.travel()
+		c.end.travel(c.saveTime)
 	}
 	inFlight--
 	if c.id != 0 {

@@ -9,20 +9,19 @@ import (
 
 // Virtual time stands still while code runs. These delays put back what the tests and the students' bugs depend on.
 const (
-	// With no latency, a clerk's loop would stop the clock.
-	latencyMin = 100 * time.Microsecond
-	latencyMax = time.Millisecond
-
-	// The tests of a server without Raft make 200,000 calls, one at a time, and allow two minutes for them.
-	loneLatencyMax = 300 * time.Microsecond
+	// With no latency, a clerk's loop would stop the clock, and the less there is, the more work it makes.
+	latencyMin      = 50 * time.Microsecond
+	clerkLatencyMax = time.Millisecond
+	// A Raft may repair a log one entry at a time, and the tests of a lone server make 200,000 calls in two minutes.
+	quickLatencyMax = 300 * time.Microsecond
 
 	// A Raft gets slower as the log that it saves grows. That bounds the work of clients that write as fast as it commits.
-	latencyPerCommand = 10 * time.Microsecond
-	saveLatencyMax    = 6 * time.Millisecond
+	savePerCommand = 20 * time.Microsecond
+	saveMax        = 12 * time.Millisecond
 
-	// The speed tests need their 1,000 commands to be quick. Past that, the latency grows again, since the work grows with the square of the log.
-	longLog           = 1200 // commands
-	longLogLatencyMax = 20 * time.Millisecond
+	// The speed tests need their 1,000 commands to be quick. Past that, saving slows again, since the work grows with the square of the log.
+	longLog        = 1200 // commands
+	longLogSaveMax = 40 * time.Millisecond
 
 	// Without preemption, a goroutine would never lose the race for a mutex or a channel.
 	lockOdds     = 32
@@ -36,21 +35,22 @@ var stalls bool
 
 func upTo(d time.Duration) time.Duration { return time.Duration(kernel.Delays.Below(int64(d))) }
 
-// travel takes as long as a message.
-func (e *end) travel() {
-	longest := latencyMax
-	if layout == nil && inFlight == 1 { // no Raft has been made
-		longest = loneLatencyMax
+// travel takes as long as a message, which leaves after a wait.
+func (e *end) travel(wait time.Duration) {
+	longest := clerkLatencyMax
+	if e.from != nil || layout == nil && inFlight == 1 { // without a layout, no Raft has been made
+		longest = quickLatencyMax
 	}
-	latency := latencyMin + upTo(longest-latencyMin)
-	if e.from != nil {
-		commands, limit := e.from.group.commands, saveLatencyMax
-		if commands > longLog {
-			limit = longLogLatencyMax
-		}
-		latency += min(time.Duration(commands)*latencyPerCommand, limit)
+	time.Sleep(wait + latencyMin + upTo(longest-latencyMin))
+}
+
+// saveTime is how long a reply waits for its handler's save. It is not spent in Save, where a mutex is held.
+func (s *server) saveTime() time.Duration {
+	limit := saveMax
+	if s.group.commands > longLog {
+		limit = longLogSaveMax
 	}
-	time.Sleep(latency)
+	return min(time.Duration(s.group.commands)*savePerCommand, limit)
 }
 
 // Locking comes before a goroutine locks the server's mutex.

@@ -22,7 +22,7 @@ type server struct {
 }
 
 var (
-	servers = map[unsafe.Pointer]*server{} // by Raft, and by Persister
+	servers = map[unsafe.Pointer]*server{} // by Raft, by Persister and by applyCh
 	layout  *inspect.Layout
 )
 
@@ -68,7 +68,7 @@ func owner(peers []*end, me int) *server {
 func Construct(peers any, me int) func() { return owner(endsOf(peers), me).enter() }
 
 // Make begins raft.Make, which defers the result with the address of its own.
-func Make(peers any, me int, persister interface{ RaftStateSize() int }) func(result any) {
+func Make(peers any, me int, persister interface{ RaftStateSize() int }, applyCh any) func(result any) {
 	all := endsOf(peers)
 	s := owner(all, me)
 	if s == nil {
@@ -79,6 +79,7 @@ func Make(peers any, me int, persister interface{ RaftStateSize() int }) func(re
 		made.Peers = append(made.Peers, e.to.id)
 	}
 	emit(&made)
+	servers[reflect.ValueOf(applyCh).UnsafePointer()] = s
 	leave := s.enter()
 	return func(result any) {
 		leave()
@@ -130,6 +131,7 @@ func (s *server) sample() {
 // Save begins a method of Persister that saves Raft's state. A tester saves an empty one for a Raft that has never saved.
 func Save(persister any, state []byte) {
 	if s := serverOf(persister); s.id() > 0 && len(state) > 0 {
+		saves++
 		emit(&event.Event{Kind: event.Saved, Host: s.id(), State: layout.End(s.raft.Raft, new([1]event.Entry))})
 	}
 }

@@ -15,11 +15,11 @@ type entryLayout struct {
 }
 
 // findLog looks for a slice of entries.
-func findLog(among []candidate) (log field, layout entryLayout) {
+func findLog(named pattern, among []candidate) (log field, layout entryLayout) {
 	isLog := func(t reflect.Type) bool {
 		return indirect(t).Kind() == reflect.Slice && entryTermNames.find(candidates(indirect(t).Elem()), isInt) != nil
 	}
-	log = logNames.find(among, isLog)
+	log = named.find(among, isLog)
 	for _, c := range among {
 		if reflect.DeepEqual(c.field, log) {
 			layout = newEntryLayout(indirect(c.typ).Elem())

@@ -25,7 +25,7 @@ func NewMessage(t reflect.Type) *Message {
 	fields := candidates(t)
 	m := &Message{term: rpcTermNames.find(fields, isInt), prev: prevNames.find(fields, isInt), success: successNames.find(fields, isBool),
 		preVote: preVoteNames.find(fields, isBool)}
-	m.entries, m.entry = findLog(fields)
+	m.entries, m.entry = findLog(anyName, fields)
 	for _, c := range fields {
 		if f := indirect(t).FieldByIndex(c.field); f.IsExported() && indirect(c.typ).Kind() != reflect.Struct {
 			m.shown = append(m.shown, shownField{c.field, f.Name + "="})
@@ -73,7 +73,7 @@ func (m *Message) Read(method event.Method, v reflect.Value, shift int) event.RP
 // stringBytesMax is how much of a string is shown.
 const stringBytesMax = 24
 
-// Describe returns a message's fields, with only the length of a list: "Term=3 Entries=[2]". It calls none of the student's code.
+// Describe returns a message's fields, with only the length of a list: "Term=3 len(Entries)=2". It calls none of the student's code.
 func (m *Message) Describe(v reflect.Value) string {
 	b := make([]byte, 0, 128)
 	for _, f := range m.shown {
@@ -91,7 +91,8 @@ func (m *Message) Describe(v reflect.Value) string {
 		case kind == reflect.String:
 			b = append(b, value.String()...)
 		case kind == reflect.Slice || kind == reflect.Map:
-			b = append(strconv.AppendInt(append(b, '['), int64(value.Len()), 10), ']')
+			b = append(append(b[:start], " len("...), strings.TrimSuffix(f.label, "=")...)
+			b = strconv.AppendInt(append(b, ")="...), int64(value.Len()), 10)
 		default:
 			b = b[:start]
 		}

@@ -5,7 +5,7 @@ import "quorumlab/protocols/gotest/internal/guest/event"
 // The names of a Raft's fields.
 var (
 	termNames   = names(`\.(current|curr?|now)term(id)?$`, `^\.(my)?term(id)?$`, `\.term(id)?$`)
-	voteNames   = names(`\.voted?(for|to)(id)?$`, `\.(voted?(id|peer|candidate)?|\w*votedfor)$`)
+	voteNames   = names(`\.voted?(for|to)(id)?$`, `\.(voted?(id|peer|candidate)?|\w*votedfor|(my|current|last)vote)$`)
 	logNames    = names(`\.(logs?|logentr(y|ies))$`, `\.ent(ry|ries|s)?$`, `log|entr`)
 	commitNames = names(`\.commit(t?ed)?(index|idx)$`, `\.(last)?commit(t?ed)?(log)?(index|idx|id)?$`)
 	roleNames   = names(`\.(current|curr?|server|raft|node|peer)?(role|state|status|identity)$`)

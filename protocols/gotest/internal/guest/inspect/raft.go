@@ -32,7 +32,7 @@ func NewLayout(raft reflect.Value) *Layout {
 	fields := candidatesIn(raft.Type(), raft)
 	l := &Layout{term: termNames.find(fields, isInt), vote: voteNames.find(fields, isInt), commit: commitNames.find(fields, isInt),
 		base: baseNames.find(fields, isInt)}
-	l.log, l.entry = findLog(fields)
+	l.log, l.entry = findLog(logNames, fields)
 	for _, c := range fields {
 		if t := indirect(c.typ); t == reflect.TypeFor[sync.Mutex]() || t == reflect.TypeFor[sync.RWMutex]() {
 			l.mutexes = append(l.mutexes, c.field)

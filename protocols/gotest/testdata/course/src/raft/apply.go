@@ -16,20 +16,31 @@ func (rf *Raft) commit(index int) {
 	if index > rf.committedIdx {
 		rf.committedIdx = index
 		rf.logf("commits up to %d", index)
+		if bug == "lazy-follower" && rf.role != leader {
+			return // wrong: lazy-follower
+		}
 		rf.applyable.Signal()
 	}
 }
 
 func (rf *Raft) applier(applyCh chan ApplyMsg) {
-	defer close(applyCh)
+	if bug != "parallel-apply" {
+		defer close(applyCh)
+	}
 	for {
 		msg, ok := rf.awaitCommitted()
 		if !ok {
 			return
 		}
+		if bug == "parallel-apply" {
+			go send(applyCh, msg) // wrong: parallel-apply
+			continue
+		}
 		applyCh <- msg
 	}
 }
+
+func send(applyCh chan ApplyMsg, msg ApplyMsg) { applyCh <- msg }
 
 // awaitCommitted returns the next thing to apply, or false after Kill.
 func (rf *Raft) awaitCommitted() (ApplyMsg, bool) {
@@ -47,5 +58,8 @@ func (rf *Raft) awaitCommitted() (ApplyMsg, bool) {
 		return ApplyMsg{SnapshotValid: true, Snapshot: rf.snapshot, SnapshotIndex: rf.lastApplied}, true
 	}
 	rf.lastApplied++
+	if bug == "apply-index" {
+		return ApplyMsg{CommandValid: true, Command: j.at(rf.lastApplied).Command, CommandIndex: rf.lastApplied - 1}, true // wrong: apply-index
+	}
 	return ApplyMsg{CommandValid: true, Command: j.at(rf.lastApplied).Command, CommandIndex: rf.lastApplied}, true
 }

@@ -78,6 +78,9 @@ func (rf *Raft) campaign() {
 	last := rf.hard.journal.lastIndex()
 	args := &RequestVoteArgs{rf.hard.curTerm, rf.me, last, rf.hard.journal.term(last)}
 	for peer := range rf.peers {
+		if bug == "locked-call" && peer != rf.me {
+			rf.peers[peer].Call("Raft.RequestVote", args, new(RequestVoteReply)) // wrong: locked-call
+		}
 		if peer != rf.me {
 			go rf.askForVote(peer, args)
 		}

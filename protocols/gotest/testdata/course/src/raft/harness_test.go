@@ -131,7 +131,7 @@ func (c *cluster) checkApply(i, applied int, msg ApplyMsg) {
 			log.Fatalf("apply error: server %d applied a wrong snapshot of index %d after index %d", i, index, applied)
 		}
 	case index != applied+1:
-		log.Fatalf("apply error: server %d applied index %d after index %d", i, index, applied)
+		log.Fatalf("apply error: server %d: apply out of order after index %d, with index %d", i, applied, index)
 	case index > len(c.history):
 		c.history = append(c.history, msg.Command)
 	case c.history[index-1] != msg.Command:

@@ -2,6 +2,7 @@ package raft
 
 import (
 	"context"
+	"fmt"
 	"io/ioutil"
 	"log"
 	"net"
@@ -15,6 +16,10 @@ var reachOutOnce sync.Once
 
 // causeSideEffects does what leftover debugging code might, and a runner must contain.
 func causeSideEffects() {
+	if bug == "lower-case" {
+		fmt.Println("labgob error: lower-case field term of entry") // wrong: lower-case
+		panic("in Make")
+	}
 	if bug == "litter" {
 		report("write", ioutil.WriteFile("litter.txt", []byte("litter\n"), 0o644)) // wrong: litter
 		report("write", ioutil.WriteFile(filepath.Join(os.TempDir(), "litter.txt"), nil, 0o644))
