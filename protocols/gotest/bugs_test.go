@@ -66,6 +66,7 @@ func unsafeBugs() []unsafeBug {
 		{"no-backup", "Agreement", "follower never catches up", "", `with prevLogIndex \d+\. .* rejection.* tries again`, false},
 		{"slow-backup", "Unreliable", "follower catches up too slowly", "", `first rejection.* gets the last`, false},
 		{"no-self-count", "Agreement|Crashes", "entry never committed", "", `acknowledgement .* makes a majority, but`, false},
+		{"endless-snapshot", "Snapshots", "snapshot sent forever", "", `first reply to a snapshot.* gets the last`, false},
 		{"lazy-follower", "Agreement", "entry never applied", "", `advances its commit index`, false},
 		{"parallel-apply", "Agreement", "applied out of order", "", `sends entry \d+ on applyCh.* sends entry \d+ on applyCh`, false},
 		{"apply-index", "Agreement", "applied with the wrong index", "", `on applyCh with the index 0`, false},
@@ -156,7 +157,7 @@ func (bug unsafeBug) check(t *testing.T, run *Run) {
 	if bug.name == "truncate" { // its line calls a helper
 		wantMatch(t, "the hint", f.Hint, ", called from "+lineWith(t, "wrong: truncate")+", removed")
 	}
-	wantMatch(t, "the rule", f.Rule, `^(Figure (2|3|13),|§5.3:) .*\.$`)
+	wantMatch(t, "the rule", f.Rule, `^(Figure (2|3|13),|§[\d.]+:) .*\.$`)
 	wantMatch(t, "the text", f.Text, `^s\d .*[^.]$`)
 	wantMatch(t, "the hint", f.Hint, `\.$`)
 	if _, err := os.Stat("../../lessons/" + f.Lesson); err != nil || f.Lesson == "" {

@@ -125,7 +125,7 @@ func (a *attempt) explainTimeout() {
 	}
 	place := stacks.Line(test, isCheckouts)
 	a.explain("test never ends", place, fmt.Sprintf("after ten minutes, the test still waits at %s (%s)", place, stacks.State(test)),
-		"Look for a request that is retried for ever, or a channel that nothing sends on.", test)
+		"Look for a request that is retried forever, or a channel that nothing sends on.", test)
 }
 
 // explainLimit is for a run that was stopped for its cost, which says nothing about its result.

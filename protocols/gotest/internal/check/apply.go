@@ -58,9 +58,13 @@ func (c *Checker) applied(s *server, e *event.Event) {
 	}
 }
 
+func (c *Checker) isMisapplied() bool {
+	return c.misapplied != nil && !c.evidence[logReading].renumbered
+}
+
 // printed looks for the test's complaint about the order of a command, which names its index.
 func (c *Checker) printed(e *event.Event) {
-	if e.Host != event.Test || len(c.jumps) == 0 {
+	if e.Host != event.Test || len(c.jumps) == 0 || c.isMisapplied() {
 		return
 	}
 	_, text, _ := strings.Cut(e.Text, "apply out of order")

@@ -90,7 +90,7 @@ func (c *Checker) Step(number int, e *event.Event) {
 		return
 	}
 	switch e.Kind {
-	case event.Failed, event.Exited:
+	case event.Failed, event.Exited, event.TimedOut:
 		if !e.OK && !c.failed {
 			c.failed = true
 			c.explainFailure()

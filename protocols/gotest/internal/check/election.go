@@ -53,7 +53,7 @@ func (c *Checker) termChanged(s *server, before state, places event.Places) {
 		f.say("%s goes back from term %d to term %d", s.name, before.term, s.term)
 		f.advise(places[event.TermPart], "set the term",
 			"Messages can be late. Take a term from one only if it is greater than currentTerm, and compare them under the same lock.")
-		if r := c.cause(s); r != nil {
+		if r := c.cause(s); r != nil && r.rpc.Term < before.term {
 			f.cite(r.sent, "%s sends %s to %s in term %d.", r.from.name, r.name, r.to.name, r.rpc.Term)
 			c.citeCause(f, s, r)
 		}

@@ -15,8 +15,8 @@ const (
 )
 
 func (c *Checker) explainFailure() {
-	if c.misapplied != nil && !c.evidence[logReading].renumbered {
-		c.findings, c.misapplied = append(c.findings, c.misapplied), nil
+	if c.isMisapplied() {
+		c.findings = append(c.findings, c.misapplied)
 	}
 	for _, s := range c.servers {
 		if s.group == nil || s.group.killed {
@@ -31,6 +31,7 @@ func (c *Checker) explainFailure() {
 		replies := c.repliesTo(s)
 		for _, follower := range s.group.members {
 			c.checkRepair(s, replies[follower.me])
+			c.checkSnapshots(s, follower)
 		}
 		c.checkCommitProgress(s, replies)
 	}
@@ -73,6 +74,35 @@ func (c *Checker) checkRepair(s *server, replies []*call) {
 		c.reportStuckRepair(s, lowest, rejected[again:])
 	} else if lowest.prevIndex() < first.prevIndex() {
 		c.reportSlowRepair(s, rejected, lowest)
+	}
+}
+
+// checkSnapshots looks for a follower to which a leader still sends snapshots, and no entries.
+func (c *Checker) checkSnapshots(s, follower *server) {
+	var answered []*call
+	for i := range c.calls {
+		switch r := &c.calls[i]; {
+		case r.from != s || r.to != follower || r.rpc.Term != s.term || r.returned.Event == 0 || r.replyTerm > s.term:
+		case r.rpc.Method == event.InstallSnapshot:
+			answered = append(answered, r)
+		case r.rpc.Entries > 0 && !r.refusal:
+			answered = nil
+		}
+	}
+	if len(answered) < rejectionsMin {
+		return
+	}
+	first, last := answered[0], answered[len(answered)-1]
+	if c.now.At-last.returned.At > stuckFor/2 || last.returned.At-first.returned.At < stuckFor {
+		return
+	}
+	if f, isNew := c.report(stuckSnapshot, termReading); isNew {
+		f.Moment = last.returned
+		f.say("%s gets %d replies to InstallSnapshot from %s, and never goes on to the entries after the snapshot", s.name, len(answered), follower.name)
+		f.Hint = "After any reply in the current term, move nextIndex past the snapshot. That includes a follower that has it already, " +
+			"because an earlier reply was lost."
+		f.cite(first.returned, "%s gets %s's first reply to a snapshot.", s.name, follower.name)
+		f.cite(last.returned, "%s gets the last.", s.name)
 	}
 }
 

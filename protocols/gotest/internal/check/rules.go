@@ -36,6 +36,7 @@ var (
 	gapAccepted         = Rule{"entries appended to a log that does not match", "Figure 2, AppendEntries, rule 2: reply false unless the log has an entry at prevLogIndex with the term prevLogTerm.", "replicated-log"}
 	wrongIndex          = Rule{"entry at the wrong index", "Figure 2, AppendEntries, rule 4: append only the entries that are not already in the log. They follow prevLogIndex.", "replicated-log"}
 	stuckRepair         = Rule{"follower never catches up", "Figure 2, rules for leaders: if AppendEntries fails because the logs differ, decrement nextIndex and retry.", "replicated-log"}
+	stuckSnapshot       = Rule{"snapshot sent forever", "§7: a leader sends its snapshot to bring a follower up to date, and then continues with AppendEntries.", "membership-and-snapshots"}
 	slowRepair          = Rule{"follower catches up too slowly", "§5.3: a rejection can name the conflicting term and its first index, so that the leader skips that term at once. The course's tests need this.", "replicated-log"}
 
 	appliedOutOfOrder = Rule{"applied out of order", applyRule, "replicated-log"}

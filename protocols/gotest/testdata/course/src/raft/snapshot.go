@@ -46,6 +46,9 @@ func (rf *Raft) sendSnapshot(peer int, args *InstallSnapshotArgs) {
 	if !rf.peers[peer].Call("Raft.InstallSnapshot", args, &reply) {
 		return
 	}
+	if bug == "endless-snapshot" {
+		return // wrong: endless-snapshot
+	}
 	rf.mu.Lock()
 	defer rf.mu.Unlock()
 	rf.observeReply(reply.Term)
