@@ -80,6 +80,9 @@ func (r *replay) headline(step int, show func(string) string) string {
 		_, sentence := faultText(s.Fault)
 		return joined(sentence, ", just ", show(r.SavePoint(step))) + "."
 	case recording.Test:
+		if r.Explanation.Symptom != "" { // the test went on after the wrong step
+			return "The recording ends here."
+		}
 		return "The test ends the run."
 	}
 	m := r.message(step)

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"quorumlab/protocols/engine"
+	"quorumlab/protocols/internal/recording"
 	"quorumlab/protocols/scenario"
 	"quorumlab/protocols/sim"
 )
@@ -124,5 +125,15 @@ func TestARaftFailureOpensAtTheWrongStepWithItsRuleAndLesson(t *testing.T) {
 		if !strings.Contains(text, want) {
 			t.Errorf("want %q in\n%s", want, text)
 		}
+	}
+}
+
+func TestARecordingThatIsCutAtTheWrongStepDoesNotSayThatTheTestEnded(t *testing.T) {
+	parsed, err := recording.Parse(raftSample(t))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := (&replay{Recording: parsed}).headline(len(parsed.Steps)-1, brief); got != "The recording ends here." {
+		t.Errorf("got %q", got)
 	}
 }
