@@ -54,7 +54,7 @@ func TestMain(m *testing.M) {
 
 func labDir(lab string) string { return filepath.Join(fixture, "src", lab) }
 
-// binary returns a lab's test binary. Other builds wait for that of raft, so that the seeded library is compiled only once.
+// binary returns a lab's test binary. Other builds wait for the raft lab's, so that the seeded library is compiled only once.
 func binary(t *testing.T, lab string) string {
 	t.Helper()
 	testinput.Files(t, fixture)

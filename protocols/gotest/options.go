@@ -1,6 +1,11 @@
 package gotest
 
-import "time"
+import (
+	"strconv"
+	"time"
+
+	"quorumlab/protocols/internal/shell"
+)
 
 // The defaults of [Options].
 const (
@@ -25,4 +30,16 @@ type Options struct {
 
 	// Progress, if not nil, gets a short line whenever the work advances. Calls do not overlap.
 	Progress func(status string)
+}
+
+// Repeat returns the arguments of quorumlab gotest that make one run again, quoted for a shell.
+func (o Options) Repeat(test string, seed uint64) string {
+	words := []string{o.Dir, "-run", "^" + test + "$", "-seed", strconv.FormatUint(seed, 10)}
+	if o.NoChecks {
+		words = append(words, "-no-checks")
+	}
+	if o.CPULimit != 0 {
+		words = append(words, "-cpu-limit", o.CPULimit.String())
+	}
+	return shell.Line(words...)
 }

@@ -6,8 +6,6 @@ import (
 	"flag"
 	"fmt"
 	"path/filepath"
-	"regexp"
-	"strconv"
 	"strings"
 	"time"
 
@@ -81,33 +79,11 @@ func packageFolder(args []string) (string, error) {
 		case strings.HasSuffix(arg, "..."):
 			return "", fmt.Errorf("%s: only one package runs at a time; name its folder, such as . or src/raft", arg)
 		case i > 0 && !exists(arg):
-			return "", fmt.Errorf("unexpected argument %q; to select tests, use -run %s", arg, shellWord(arg))
+			return "", fmt.Errorf("unexpected argument %q; to select tests, use -run %[1]s", arg)
 		case i > 0 && filepath.Clean(named) != filepath.Clean(dir):
 			return "", fmt.Errorf("only one package runs at a time; run this command once for %s, and once for %s", dir, named)
 		}
 		dir = named
 	}
 	return dir, nil
-}
-
-// repeatFlags returns the flags that make one run again.
-func (f *gotestFlags) repeatFlags(test string, seed uint64) string {
-	words := []string{"-run", shellWord("^" + test + "$"), "-seed", strconv.FormatUint(seed, 10)}
-	if f.NoChecks {
-		words = append(words, "-no-checks")
-	}
-	if f.CPULimit != 0 {
-		words = append(words, "-cpu-limit", f.CPULimit.String())
-	}
-	return strings.Join(words, " ")
-}
-
-var plainWord = regexp.MustCompile(`^[\w./-]+$`)
-
-// shellWord quotes a word for a Unix shell, since the tests run on no other system.
-func shellWord(word string) string {
-	if plainWord.MatchString(word) {
-		return word
-	}
-	return "'" + strings.ReplaceAll(word, "'", `'\''`) + "'"
 }

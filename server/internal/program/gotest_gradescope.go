@@ -27,6 +27,10 @@ func (r *gotestReport) gradescopeTest(t *reportedTest) grading.GradescopeTest {
 	switch t.Outcome {
 	case outcome.Passed:
 		g.Score, g.Status, g.Output = 1, "passed", fmt.Sprintf("Passed with %s.", r.seeds())
+		if len(r.Unchecked) > 0 {
+			g.Name += " (rules not checked)"
+			g.Output = fmt.Sprintf("The course's test passed with %s.\n%s", r.seeds(), strings.Join(r.Unchecked, "\n"))
+		}
 		return g
 	case outcome.Failed:
 		g.Status = "failed"
@@ -36,7 +40,9 @@ func (r *gotestReport) gradescopeTest(t *reportedTest) grading.GradescopeTest {
 		fmt.Fprintf(&b, "Not checked: the run with seed %d has no result, so it has no point yet. Ask your teacher to look at it.\n", t.Run.Seed)
 	}
 	r.writeRun(&b, t)
-	fmt.Fprintf(&b, "\nTo repeat it, run this in the lab's folder: %s %s", r.command, r.flags.repeatFlags(t.Name, t.Run.Seed))
+	inFolder := r.flags.Options
+	inFolder.Dir = "."
+	fmt.Fprintf(&b, "\nTo repeat it, run this in the lab's folder: %s %s", r.command, inFolder.Repeat(t.Name, t.Run.Seed))
 	g.Output = b.String()
 	return g
 }

@@ -36,7 +36,7 @@ func (m *Main) newGotestReport(f *gotestFlags, result *gotest.Result) *gotestRep
 	for _, test := range result.Tests {
 		t := &reportedTest{TestResult: test}
 		if t.Run != nil {
-			t.Repeat = r.command + " " + shellWord(f.Dir) + " " + f.repeatFlags(t.Name, t.Run.Seed)
+			t.Repeat = r.command + " " + f.Repeat(t.Name, t.Run.Seed)
 		}
 		r.Tests = append(r.Tests, t)
 	}

@@ -203,12 +203,12 @@ func TestACoursesTestEarnsAPointOnlyIfItPassesWithoutAFinding(t *testing.T) {
 	var got []string
 	for i, test := range results.Tests {
 		got = append(got, fmt.Sprintf("%s %d/%d %q %s", test.Name, test.Score, test.MaxScore, test.Status, test.Visibility))
-		want := []string{"seeds 7 to 8", "quorumlab gotest -run '^TestB$' -seed 8", "No leader in TestC.", "Not checked: "}[i]
+		want := []string{"seeds 7 to 8", "quorumlab gotest . -run '^TestB$' -seed 8", "No leader in TestC.", "Not checked: "}[i]
 		if !strings.Contains(test.Output, want) {
 			t.Errorf("%s: want %q in %q", test.Name, want, test.Output)
 		}
 	}
-	want := []string{`TestA 1/1 "passed" after_due_date`, `TestB 0/1 "failed" after_due_date`, `TestC 0/1 "failed" after_due_date`,
+	want := []string{`TestA (rules not checked) 1/1 "passed" after_due_date`, `TestB 0/1 "failed" after_due_date`, `TestC 0/1 "failed" after_due_date`,
 		`TestD (not checked) 0/1 "" after_due_date`}
 	if !slices.Equal(got, want) || results.Score != 1 || !strings.Contains(results.Output, r.Unchecked[0]) {
 		t.Errorf("got %d points, %q, %q", results.Score, got, results.Output)

@@ -1,4 +1,4 @@
-// Package check tests a run's events against the rules of Raft, and explains the first step that breaks one. The rules are those of
+// Package check tests a run's events against the rules of Raft, and explains the first step that breaks one. The rules come from
 // Figures 2, 3 and 13 in "In Search of an Understandable Consensus Algorithm (Extended Version)" by Ongaro and Ousterhout.
 //
 // The state in the events was found by guessing at a student's names, and may be misread. So each finding lists the readings that it

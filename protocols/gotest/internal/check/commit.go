@@ -86,7 +86,7 @@ func (c *Checker) checkNewCommit(s *server, at position, place string) {
 	}
 }
 
-// lastSuccess returns the latest AppendEntries request whose success a leader has heard of from any of some members, or nil.
+// lastSuccess returns the latest AppendEntries request that one of some members has acknowledged to a leader, or nil.
 func (c *Checker) lastSuccess(s *server, members uint64) (latest *call) {
 	for i := range slices.Backward(c.calls) {
 		r := &c.calls[i]

@@ -140,7 +140,7 @@ func (c *Checker) votes(s *server, term int, second *vote) {
 	}
 }
 
-// checkLogs compares a candidate's log with that of a voter, which may have changed while its handler ran.
+// checkLogs compares a candidate's log with a voter's, which may have changed while its handler ran.
 func (c *Checker) checkLogs(s *server, r *call) {
 	campaign := r.from.campaigns[r.rpc.Term]
 	if campaign == nil || campaign.end.term == event.Unknown || r.candidate.compare(r.voter) >= 0 || r.candidate.compare(s.logEnd()) >= 0 {

@@ -158,7 +158,7 @@ func (c *Checker) checkCommitProgress(s *server, replies [][]*call) {
 		return
 	}
 	f.Moment = acks[needed-1].returned
-	f.say("%s never commits entry %d of its own term %d, though a majority has acknowledged it", s.name, index, s.term)
+	f.say("%s never commits entry %d from its current term %d, though a majority has acknowledged it", s.name, index, s.term)
 	f.Hint = "After each successful reply, update matchIndex and look for a new commitIndex. Count the leader itself, and do not stop " +
 		"looking at an entry of an earlier term."
 	for _, r := range acks[:needed] {

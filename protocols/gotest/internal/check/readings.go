@@ -95,7 +95,7 @@ func (c *Checker) accepted(s *server, e *event.Event) {
 // weighEntries compares an AppendEntries request with its sender's log.
 func (c *Checker) weighEntries(s *server, rpc event.RPC) {
 	switch {
-	case rpc.Method != event.AppendEntries || s.first == event.Unknown || rpc.Entries == 0: // a heartbeat may be an RPC of its own
+	case rpc.Method != event.AppendEntries || s.first == event.Unknown || rpc.Entries == 0: // a heartbeat may be a separate RPC
 	case rpc.Index == event.Unknown:
 		c.evidence[appendRPCReading].add(false)
 	case s.term == rpc.Term && rpc.Index >= s.first:

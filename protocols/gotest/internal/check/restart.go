@@ -26,7 +26,7 @@ func (c *Checker) made(s *server, e *event.Event) {
 func (s *server) crash(now Moment) {
 	s.crashed, s.heard, s.checkedUpTo, s.followed = now, 0, 0, s.term
 	s.applied, s.awaited = application{}, false
-	// A candidate that did not win has told nobody of its own vote.
+	// A candidate that did not win has not used its vote for itself.
 	if v := s.votes[s.term]; v != nil && v.candidate == s && !s.leads() {
 		delete(s.votes, s.term)
 	}

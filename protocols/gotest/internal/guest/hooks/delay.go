@@ -7,7 +7,7 @@ import (
 	"quorumlab/protocols/gotest/internal/guest/kernel"
 )
 
-// Virtual time stands still while code runs. These delays put back what the tests and the students' bugs depend on.
+// Virtual time does not advance while code runs. These delays put back what the tests and the students' bugs depend on.
 const (
 	// With no latency, a clerk's loop would stop the clock, and the less there is, the more work it makes.
 	latencyMin      = 50 * time.Microsecond

@@ -67,7 +67,7 @@ func owner(peers []*end, me int) *server {
 // Construct begins a function that makes a service on top of Raft, such as StartKVServer. That defers the result.
 func Construct(peers any, me int) func() { return owner(endsOf(peers), me).enter() }
 
-// Make begins raft.Make, which defers the result with the address of its own.
+// Make begins raft.Make, which defers the returned function with the address of its result.
 func Make(peers any, me int, persister interface{ RaftStateSize() int }, applyCh any) func(result any) {
 	all := endsOf(peers)
 	s := owner(all, me)

@@ -12,7 +12,7 @@ import (
 )
 
 const (
-	// timeLimit is that of go test.
+	// timeLimit is go test's default.
 	timeLimit = 10 * time.Minute
 
 	// A test that ends while a goroutine has waited for so many seconds is kept alive to see whether it ever stops waiting.

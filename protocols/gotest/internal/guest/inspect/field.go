@@ -121,7 +121,7 @@ func (f field) int(v reflect.Value) int {
 	return int(v.Uint())
 }
 
-// isInt is true of integers, pointers to them, those of sync/atomic, and structs that only wrap one.
+// isInt is true of integers, pointers to them, sync/atomic's integers, and structs that only wrap one.
 func isInt(t reflect.Type) bool {
 	if t = indirect(t); t.PkgPath() == "sync/atomic" && t.Kind() == reflect.Struct {
 		return strings.Contains(t.Name(), "nt32") || strings.Contains(t.Name(), "nt64")

@@ -27,7 +27,7 @@ var (
 	preVoteNames = names(`pre`)
 )
 
-// otherRPCNames are those of RPCs that sound like a candidate's or a leader's request, but are not.
+// otherRPCNames match RPCs that sound like a candidate's or a leader's request, but are not.
 var otherRPCNames = names(`prevote|forward|propos|fetch|pull`, `(reply|resp|response|result|ack)(handler|rpc)?$`)
 
 // PartOf returns the part of Raft's state that a field with some name probably is.
