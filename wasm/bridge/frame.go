@@ -61,7 +61,7 @@ func (s *session) frame(w *sim.World) *schema.Frame {
 		f.Measured = s.clients(w)
 	}
 	f.Score, f.Counters, f.Harm = scoreOf(story.ScoreOf(w.OpsSoFar())), countersOf(story.AnswerOf(w, harms)), harmOf(w, harms)
-	addStage(f, w, harms)
+	s.addStage(f, w, harms)
 	f.Judging, f.Ops = s.verdict.judge != nil, openOps(w.Ops())
 	return f
 }

@@ -13,6 +13,7 @@ import (
 // figure checks a figure together with its acts and controls, each of which costs further runs.
 func (c *checker) figure(f *lesson.Figure) {
 	if s := c.show(f); s != nil {
+		c.givenNames(s)
 		c.trimmed(s, s.figure.Counters, s.figure.Hide)
 		c.acts(s)
 		c.controls(s)

@@ -1,6 +1,7 @@
 package lessontest
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -18,7 +19,11 @@ func (c *checker) trimmed(s *shown, listed, hidden []lesson.Text) {
 		return
 	}
 	var counters []string
-	parts := stageNames{plain: []string{legendName}}
+	given := map[string]string{}
+	for _, name := range s.script.Names() {
+		given[name.Of] = name.Text
+	}
+	parts := stageNames{given: given, plain: slices.Concat([]string{legendName, timersName}, cardDetails, s.messageKinds())}
 	for _, r := range s.branches {
 		snapshot := r.Recording().Head().Snapshot(nil)
 		counters = append(counters, counterNames(p, snapshot)...)
@@ -47,14 +52,21 @@ func counterNames(p *engine.Protocol, snapshot *engine.Snapshot) []string {
 	return names
 }
 
-// legendName hides a stage's legend. The page gets it, and namedLineKinds, from make generate.
-const legendName = "legend"
+// These hide a stage's legend and its timers. The page gets them, and namedLineKinds, from make generate.
+const (
+	legendName = "legend"
+	timersName = "timers"
+)
+
+// cardDetails are what any card may have, besides its widgets.
+var cardDetails = []string{"ids", "status", "notes", "badge", "tally", "colors"}
 
 // namedLineKinds are the widgets whose lines can be hidden by name.
 var namedLineKinds = []engine.WidgetKind{engine.FactsWidget, engine.RowsWidget}
 
 // stageNames are the names that hide accepts. web/src/assembly/layouts/trim-stage.ts removes what they name.
 type stageNames struct {
+	given     map[string]string // the scenario's names for nodes, by ID
 	plain     []string
 	qualified []string // "CARD/NAME"
 }
@@ -62,20 +74,30 @@ type stageNames struct {
 func (n *stageNames) addCards(cards []*engine.Card) {
 	for _, card := range cards {
 		id := strings.TrimPrefix(string(card.End), "@")
-		n.plain = append(n.plain, id, card.Title, card.Group)
-		for _, name := range contentNames(card) {
+		title := cmp.Or(n.given[id], card.Title)
+		n.plain = append(n.plain, id, title, card.Group)
+		for _, name := range slices.Concat(contentNames(card), cardDetails) {
+			name = cmp.Or(n.given[name], name)
 			n.plain = append(n.plain, name)
-			n.qualified = append(n.qualified, id+"/"+name, card.Title+"/"+name)
+			n.qualified = append(n.qualified, id+"/"+name, title+"/"+name)
 		}
 		n.addCards(card.Parts)
 	}
 }
 
-// contentNames returns the kinds and names of a card's widgets, and the names of its facts and rows, each up to any comma.
+// contentNames returns the kinds and names of a card's widgets, and the names of its facts, rows and columns, each up to any comma.
 func contentNames(card *engine.Card) []string {
 	var names []string
 	for _, w := range card.Widgets {
 		names = append(names, string(w.Kind), w.Name)
+		for _, total := range w.Totals {
+			names = append(names, total.Text)
+		}
+		if w.Kind == engine.TableWidget {
+			for _, column := range w.Columns {
+				names = append(names, column.Name)
+			}
+		}
 		if slices.Contains(namedLineKinds, w.Kind) {
 			for _, line := range w.Lines {
 				names = append(names, line.Name)

@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { trimStage } from "../../src/assembly/layouts/trim-stage";
+import { withPhrases } from "../../src/drawing/stage/phrases";
 
-const rows = { kind: "rows", height: 2, lines: [{ name: "vote" }, { name: "log, t2" }] };
+const rows = { kind: "rows", height: 2, lines: [{ name: "vote", cells: [] }, { name: "log, t2", cells: [] }] };
 const stage = {
   cards: [
     { id: "c1", title: "Client", widgets: [rows] },
@@ -31,3 +32,16 @@ assert.equal(JSON.stringify(stage), original);
 const breaker = { cards: [{ id: "n1", title: "Breaker", status: "only 14 of 20 calls", widgets: [{ kind: "states" }] }] };
 assert.equal(trimStage(breaker, new Set(["states"]), true).cards[0].status, "");
 assert.equal(trimStage(breaker, new Set(["states"]), false).cards[0].status, "only 14 of 20 calls");
+
+const cells = (...texts) => texts.map((text) => ({ text }));
+const log = { kind: "grid", totals: [{ text: "commit" }, { text: "match" }], lines: [{ cells: cells("1", "2"), chips: [{ text: "x=1", note: "term 1", epoch: 1 }] }] };
+const table = { kind: "table", columns: [{ name: "key" }, { name: "version" }], lines: [{ cells: cells("x", "7") }] };
+const server = { id: "n1", title: "Server", status: "leader", note: "term 1", ink: 1, badge: {}, tally: [], widgets: [log, table] };
+const detailed = (...hidden) => trimStage({ cards: [server], timers: ["election"] }, new Set(hidden));
+for (const [name, gone] of Object.entries({ status: /leader/, notes: /term 1/, colors: /"(ink|epoch)":1/, badge: /"badge":/, tally: /"tally":/, timers: /election/, commit: /"text":"1"/, version: /"7"/ })) {
+  assert.match(JSON.stringify(detailed()), gone);
+  assert.doesNotMatch(JSON.stringify(detailed(name)), gone);
+}
+assert.deepEqual(detailed("commit").cards[0].widgets[0].lines[0].cells, cells("2"));
+assert.deepEqual(["ids", "Server/ids", "Client/ids"].map((name) => detailed(name).cards[0].anonymous), [true, true, false]);
+assert.deepEqual(withPhrases({ flying: [{ kind: "Beat" }, { kind: "Vote" }] }, detailed("Beat")).flying, [{ kind: "Vote" }]);

@@ -28,6 +28,7 @@ var sharedFiles = map[string][]shared{
 	},
 	"stage-names.ts": {
 		{name: "legendName", folder: "server/lesson/lessontest", goName: "legendName"},
+		{name: "timersName", folder: "server/lesson/lessontest", goName: "timersName"},
 		{name: "namedLineKinds", folder: "server/lesson/lessontest", goName: "namedLineKinds"},
 	},
 	"../words/room-end.ts": {

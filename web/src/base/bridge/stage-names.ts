@@ -3,5 +3,8 @@
 /** legendName in server/lesson/lessontest. */
 export const legendName = "legend";
 
+/** timersName in server/lesson/lessontest. */
+export const timersName = "timers";
+
 /** namedLineKinds in server/lesson/lessontest. */
 export const namedLineKinds = ["facts", "rows"];

@@ -25,7 +25,7 @@ export const compactCard = { padding: 5, header: 21, status: 15, gap: 3, statusB
 const wideFrom = 260;
 
 /** The ID to show beside a card's title. A name with a number, such as "Session 1", gets no second one. */
-export const shownId = ({ id, title, named }: Card): string => (nodeOf(id) === id && title !== id && !(named && /\d$/.test(title)) ? id : "");
+export const shownId = ({ id, title, named, anonymous }: Card): string => (!anonymous && nodeOf(id) === id && title !== id && !(named && /\d$/.test(title)) ? id : "");
 
 export interface CardSize {
   /** The least width, without the icon; the least with it; and the preferred width. */
@@ -110,7 +110,7 @@ function drawStatus(pen: Pen, card: Card, sign: Sign | undefined, text: string, 
 /** Draws the icon, title and ID, leaving out what doesn't fit. Returns where they end. */
 function drawTitle(pen: Pen, card: Card, left: number, room: number, facet: boolean): number {
   if (card.style) return left + pen.text(card.style === "bare" ? "t-s t-faint" : titleStyle(card), left, 19, card.title, room) + 6;
-  const title = widthOf(card.title, titleStyle(card)), id = !facet ? shownId(card) : room < 110 ? nodeOf(card.id) : Say.onNode(nodeOf(card.id)), idWidth = id ? widthOf(id, "t-s") + 5 : 0;
+  const title = widthOf(card.title, titleStyle(card)), id = !facet || card.anonymous ? shownId(card) : room < 110 ? nodeOf(card.id) : Say.onNode(nodeOf(card.id)), idWidth = id ? widthOf(id, "t-s") + 5 : 0;
   // A slim card has room for only its ID. Its row's heading says what it is.
   if (id && !card.named && room < Math.min(70, title + idWidth)) return left + pen.text(titleStyle(card), left, 19, id, room);
   let x = left;

@@ -7,7 +7,8 @@ export type Density = "roomy" | "close" | "flat";
 
 /** A card, a widget or a chip carries its form, so that whatever measures it agrees with whatever draws it. */
 type Formed<T> = T & { compact?: Density | undefined };
-export type Card = Formed<Schema.Card>;
+/** anonymous: its node's ID is not shown. */
+export type Card = Formed<Schema.Card> & { anonymous?: boolean };
 export type Widget = Formed<Schema.Widget>;
 export type Chip = Formed<Schema.Chip>;
 

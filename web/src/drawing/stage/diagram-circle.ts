@@ -1,8 +1,8 @@
 // A circle of large discs, with the clients in the corners around it, and their labels.
 
-import type { Card } from "../../base/bridge/schema";
 import { epochClass } from "../draw/ink";
 import type { Block, Box, Layout } from "./box";
+import type { Card } from "./compact";
 import { drawTallies } from "./diagram-tally";
 import { around, center, clamp, distance, distanceToLeg, legsOf, overlaps, type Leg, type Point, type Rect } from "./geometry";
 import { flagsText, isDown } from "./nodes";
@@ -13,6 +13,12 @@ const halo = 10, labelHeight = 30, labelWidth = 72;
 const clientRadius = 19, clientRow = 66;
 
 export const isClient = (card: Card): boolean => card.shape === "pill" || card.icon === "client";
+
+/** What a disc has in it: its node's ID or, without that, a title that is short enough. */
+export function textInDisc(card: Card): string {
+  if (!card.anonymous) return card.id;
+  return card.title.length <= (isClient(card) ? 6 : 2) ? card.title : "";
+}
 
 /** Spreads a circle over all of a rectangle. In a low one, the labels of the top and bottom discs stand beside them. */
 function spread({ x, y, w, h }: Rect, n: number, clients: number): { r: number; server(i: number): Point; client(i: number): Point } {
@@ -90,7 +96,8 @@ export function labelCircle(pen: Pen, { boxes, packing }: Layout, ring: Box, car
     const flags = flagsOf(card.id), down = isDown(flags), client = isClient(card), p = center(box), own = taken[i] as Rect;
     const status = down ? flagsText(flags) : [card.status, flagsText(flags)].filter(Boolean).join(", ");
     const tone = down || !card.ink ? statusStyle(down ? "down" : card.shape) : `t-b t-tone${epochClass(card.ink)}`;
-    const lines = [[status, `t-m ${tone}`], [card.note ?? "", "t-s t-dim"]].filter(([text]) => text) as [string, string][];
+    const name = card.named && textInDisc(card) !== card.title ? card.title : "";
+    const lines = [[name, "t-m t-b"], [status, `t-m ${tone}`], [card.note ?? "", "t-s t-dim"]].filter(([text]) => text) as [string, string][];
     const onTop = packing && p.y === servers[0]?.y;
     const sideways = !client && !onTop && Math.abs(p.x - middle.x) > 1.4 * Math.abs(p.y - middle.y), upper = !client && p.y < middle.y - 1;
     const widest = Math.max(0, ...lines.map(([text, style]) => widthOf(text, style)));

@@ -9,7 +9,7 @@ import { Keyed, make, moveTo, set } from "../draw/svg";
 import type { Layout } from "./box";
 import { center, clamp } from "./geometry";
 import { isDown } from "./nodes";
-import { isClient } from "./diagram-circle";
+import { isClient, textInDisc } from "./diagram-circle";
 
 /** A timer's track is 7 px outside its node, so this is a dial with that radius. */
 const dialPath = timerTrack("circle", 0).d;
@@ -38,7 +38,7 @@ export class Timers {
       const timer = isDown(node.flags ?? []) ? undefined : nextTimer(timers), is = (ref: Scene["chosen"]): boolean => ref?.kind === "node" && ref.id === id;
       if (card && box?.large) {
         this.#discs.take(id).draw({
-          place: { id, ...center(box), r: box.w / 2, outside: isClient(card), away: { x: 0, y: 1 } }, node: { ...node, timers }, t,
+          place: { id, ...center(box), r: box.w / 2, outside: isClient(card), away: { x: 0, y: 1 } }, node: { ...node, id: textInDisc(card), timers }, t,
           shape: isClient(card) ? "pill" : (card.shape ?? shapeOf(decl, node.status)), tone: epochClass(card.ink), chosen: is(chosen), focused: is(focus), changed: changed.has(id),
         });
       } else if (timer && box?.kind === "card") {

@@ -22,7 +22,7 @@ export function drawTile(pen: Pen, card: Card, { w, h }: Rect, flags: readonly s
   pips.forEach((d, waits) => d && g.path(waits ? "sg-queued" : "sg-busy", d));
   if (small) return;
   const title = `${card.title} ${shownId(card)}`.trim();
-  g.text("t-s", 6, card.compact ? 13 : 16, widthOf(title, "t-s") <= room ? title : card.id, room);
+  g.text("t-s", 6, card.compact ? 13 : 16, widthOf(title, "t-s") <= room || card.anonymous ? title : card.id, room);
   g.text(`t-xs ${statusStyle(sign)}`, 6, h - (card.compact ? 4 : 6), [flagsText(flags), isDown(flags) && !card.excluded ? "" : card.status].filter(Boolean).join(", "), w - 9);
 }
 

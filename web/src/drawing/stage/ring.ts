@@ -128,6 +128,6 @@ export function drawDisc(pen: Pen, card: Card, { w }: Rect, flags: readonly stri
   g.path("s", shapePath(shape, r));
   if (down) g.path("x", corners(r * 1.1));
   // A system's machine goes without its part's name.
-  const id = card.id.replace(/.*\./, "");
+  const id = card.anonymous ? card.title : card.id.replace(/.*\./, "");
   if (widthOf(id, "t-b") <= w + 3) g.text("id smallest", 0, 0.5, id);
 }
