@@ -32,7 +32,9 @@ func namesOf(id string, l *lesson.Lesson) (names []string) {
 		case *lesson.Heading:
 			add("#%s", b.ID)
 		case *lesson.Figure:
-			add("#fig-%s", b.Name)
+			for _, name := range append([]lesson.Text{b.Name}, b.Replaces...) {
+				add("#fig-%s", name)
+			}
 		case *lesson.Challenge:
 			add("#challenge-%s", b.Name)
 		case *lesson.Experiment:
@@ -40,7 +42,7 @@ func namesOf(id string, l *lesson.Lesson) (names []string) {
 		case *lesson.Question:
 			options(fmt.Sprint("question-", b.Number), b.Options, nothing)
 		case *lesson.Predict:
-			options(fmt.Sprint("predict-", b.Number), b.Answers(), func(i int) string { return " " + b.Figure.Source + ": " + b.Options[i].Expect.Source })
+			options("predict-"+b.ID(), b.Answers(), func(i int) string { return " " + b.Figure.Source + ": " + b.Options[i].Expect.Source })
 			options(fmt.Sprint("saw-", b.Number), b.Saw.Options, nothing)
 		case *lesson.Draws:
 			options(fmt.Sprint("draws-", b.Number), b.Answers(), func(i int) string { return fmt.Sprint(" ", b.Options[i].Share) })

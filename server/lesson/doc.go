@@ -27,7 +27,7 @@
 // left out if view doesn't list it.
 //
 // A figure's hide accepts legend, a card's ID or title, a group's name, a widget's name or kind (such as table or footer), and the name
-// of a fact or a row up to any comma. A comparison trims both of its runs.
+// of a fact, a row or a column up to any comma, besides the words that the manual lists. A comparison trims both of its runs.
 //
 // # Cases
 //
@@ -79,7 +79,7 @@
 //	      <label class="ql-bound"><input type="checkbox" data-bind="count-old-terms={false}" data-on="true"> Count old terms</label>
 //	    </div></quorum-lab>
 //	  <figcaption>title</figcaption></figure>
-//	<form class="ql-box ql-predict" data-predict=NUMBER data-figure=… data-from=… data-until=… data-branch=… [data-hide-past]>
+//	<form class="ql-box ql-predict" data-predict=ID [data-optional] data-figure=… data-from=… data-until=… data-branch=… [data-hide-past]>
 //	  <fieldset data-ask><legend>ask</legend>
 //	    <label class="ql-opt"><input type="radio" name=… value="A" [data-right] [data-branch=…]><span>text</span></label> …
 //	                                                                    value="?": I don't know

@@ -33,6 +33,9 @@ func (p *parser) figure(line int, text string) Block {
 		p.problem(f.Name.Line, "duplicate figure name %q", f.Name)
 	}
 	p.lesson.figures[f.Name.Source] = f
+	for _, old := range f.Replaces {
+		p.name(old, "replaces")
+	}
 	f.Text = p.beside(f.Name, ".txt")
 	p.inline(&f.Title)
 	if n := utf8.RuneCountInString(f.Alt.Source); n > altMax {

@@ -172,7 +172,7 @@ func TestEachMistakeIsToldWithItsLineAndWhatWasExpected(t *testing.T) {
 		{"tools: [crash, heal]", "tool: [crash]", file + `24: unknown key "tool"; did you mean "tools"?`},
 		{saw, "", file + "36: missing saw, the follow-up question"},
 		{"saw:\n", "    branch: other\nhide-past: true\nsaw:\n", file + "36: hide-past does not work with options that have branches"},
-		{"saw:\n", "seen:\n", file + `52: unknown key "seen"; expected one of figure, ask, from, until, branch, options, saw, hide-past`},
+		{"saw:\n", "seen:\n", file + `52: unknown key "seen"; expected one of name, figure, ask, from, until, branch, options, saw, hide-past`},
 		{`bind: "client=2 seed={1}"`, `bind: "seed=1"`, file + "32: bind: expected the value in braces"},
 		{`bind: "client=2 seed={1}"`, `bind: "n={1}"`, file + `32: bind: "n=1" must appear exactly once in two-leaders.txt, not 0 times`},
 		{"max: 9", "max: 9ms", file + "32: slider: min, max, step and the value in braces must have the same unit"},

@@ -34,6 +34,7 @@ type Figure struct {
 
 	Counters []Text `yaml:"counters,optional"` // nil shows all counters, and an empty list none
 	Hide     []Text `yaml:"hide,optional"`
+	Replaces []Text `yaml:"replaces,optional"` // figures that the lesson no longer has, whose anchors lead here
 
 	sideBySide bool // see [Lesson.SideBySide]
 }
@@ -92,8 +93,9 @@ type Switch struct {
 // A Predict asks about a run before it is run.
 type Predict struct {
 	Line    int      `yaml:"-"`
-	Number  int      `yaml:"-"`
+	Number  int      `yaml:"-"` // from 1, among those that count; 0 for one with a name
 	Explain []Block  `yaml:"-"` // *Prose and *Note: to be read after the run
+	Name    Text     `yaml:"name,optional"`
 	Figure  Text     `yaml:"figure"`
 	Ask     Text     `yaml:"ask"`
 	From    Text     `yaml:"from"`

@@ -1,5 +1,11 @@
 package lesson
 
+import (
+	"cmp"
+	"slices"
+	"strconv"
+)
+
 // How many there are to choose from.
 const (
 	optionsMin = 3
@@ -7,9 +13,37 @@ const (
 	sawOptions = 3
 )
 
+// Counts reports whether the prediction is part of the lesson's progress, homework and class plan. One with a name is not, so adding it
+// changes no saved answer and no grade.
+func (b *Predict) Counts() bool { return b.Name.Source == "" }
+
+// ID follows "predict-" in the prediction's anchor, and in the name of its saved answer.
+func (b *Predict) ID() string { return cmp.Or(b.Name.Source, strconv.Itoa(b.Number)) }
+
+// identify numbers a prediction that counts, and checks the name of any other.
+func (p *parser) identify(b *Predict) {
+	earlier := p.lesson.Predictions()
+	if b.Counts() {
+		b.Number = len(slices.DeleteFunc(earlier, func(e *Predict) bool { return !e.Counts() })) + 1
+		return
+	}
+	p.name(b.Name, "name")
+	if first := b.Name.Source[0]; '0' <= first && first <= '9' {
+		p.problem(b.Name.Line, "name: begin with a letter, not %s", b.Name)
+	}
+	if slices.ContainsFunc(earlier, func(e *Predict) bool { return e.Name.Source == b.Name.Source }) {
+		p.problem(b.Name.Line, "duplicate prediction name %q", b.Name)
+	}
+	if b.Saw.Ask.Source != "" {
+		p.problem(b.Saw.Ask.Line, "saw: a prediction with a name has no follow-up")
+	}
+}
+
 func (p *parser) predict(line int, text string) Block {
-	b := &Predict{Line: line, Number: len(p.lesson.Predictions()) + 1}
-	if !p.decode(line, text, b) {
+	b := &Predict{Line: line}
+	decoded := p.decode(line, text, b)
+	p.identify(b)
+	if !decoded {
 		return b
 	}
 	p.figureOf(b.Figure)
@@ -26,7 +60,7 @@ func (p *parser) predict(line int, text string) Block {
 		p.problem(line, "hide-past does not work with options that have branches, because they replay the past")
 	}
 	if b.Saw.Ask.Source == "" {
-		if !b.Branching() {
+		if b.Counts() && !b.Branching() {
 			p.problem(line, "missing saw, the follow-up question about what the run showed")
 		}
 		return b

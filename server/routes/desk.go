@@ -39,8 +39,10 @@ func outlineOf(l *lesson.Lesson) (o desk.Outline) {
 	for _, b := range l.Blocks {
 		switch b := b.(type) {
 		case *lesson.Predict:
-			o.Polls++
-			o.Minutes += voteMinutes
+			if b.Counts() {
+				o.Polls++
+				o.Minutes += voteMinutes
+			}
 		case *lesson.Incidents:
 			o.Polls += len(b.Runs)
 			o.Minutes += len(b.Runs) * incidentMinutes

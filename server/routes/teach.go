@@ -117,7 +117,9 @@ func (p *planner) build() []pages.Stage {
 	for _, b := range l.Blocks {
 		switch b := b.(type) {
 		case *lesson.Predict:
-			p.predict(b)
+			if b.Counts() {
+				p.predict(b)
+			}
 		case *lesson.Incidents:
 			p.incidents(b)
 		}

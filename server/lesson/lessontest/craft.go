@@ -13,7 +13,7 @@ const (
 	hookMax      = 80 // words before the first figure
 	sentenceMax  = 28 // words
 	figuresMin   = 2
-	figuresMax   = 4
+	figuresMax   = 10
 	questionsAll = 3
 )
 
@@ -72,8 +72,9 @@ func (c *checker) parts() {
 			asked++
 		}
 	}
-	count("two to four figures", len(l.Figures())+asked, figuresMin, figuresMax)
-	count("at least one prediction", len(l.Predictions())+asked, 1, 1<<10)
+	count("two to ten figures", len(l.Figures())+asked, figuresMin, figuresMax)
+	counting := slices.DeleteFunc(l.Predictions(), func(p *lesson.Predict) bool { return !p.Counts() })
+	count("at least one prediction without a name", len(counting)+asked, 1, 1<<10)
 	count("at least one challenge", len(l.Challenges()), 1, 1<<10)
 	count("three questions", len(l.Questions()), questionsAll, questionsAll)
 	models, earlier := 0, 0

@@ -202,7 +202,7 @@ func TestALessonHasTwoFiguresThreeQuestionsAndAModellingNote(t *testing.T) {
 	for _, p := range Craft(sample(t)) {
 		found = append(found, p.Text)
 	}
-	if got, want := strings.Join(found, "; "), "expected two to four figures, not 1; expected three questions, not 1"; got != want {
+	if got, want := strings.Join(found, "; "), "expected two to ten figures, not 1; expected three questions, not 1"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
 	without := sample(t, "lesson.md", "```model\nreal:   etcd/raft decides.\nout:    Disks that lie.\ntime:   Chosen to be seen.\nfitted: Nothing.\n```\n", "")

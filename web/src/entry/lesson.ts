@@ -42,7 +42,7 @@ function serveLesson(article: HTMLElement): void {
   record.onChange(() => {
     const all = (parts: readonly { done: boolean }[]): boolean => parts.length > 0 && parts.every((part) => part.done);
     // A reader who already knows the material can finish by solving only the challenges.
-    if (all(challenges) || all([...predictions, ...questions])) notes.done();
+    if (all(challenges) || all([...predictions.filter((p) => !p.form.hasAttribute("data-optional")), ...questions])) notes.done();
   });
 
   // Loaded on demand, since only one lesson uses it.

@@ -45,6 +45,9 @@ func itemsOf(l *lesson.Lesson, module func(*lesson.Figure) string) []answerkey.I
 	for _, b := range l.Blocks {
 		switch b := b.(type) {
 		case *lesson.Predict:
+			if !b.Counts() {
+				continue
+			}
 			predict(fmt.Sprint("predict-", b.Number), b.Ask, b.Answers())
 			if b.Saw.Ask.Source != "" {
 				add(answerkey.Question, fmt.Sprintf("predict-%d-saw", b.Number), fmt.Sprint("Follow-up to prediction ", predictions), b.Saw.Ask.Source, b.Ask.Source, b.Saw.Options)

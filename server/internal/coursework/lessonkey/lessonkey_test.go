@@ -75,8 +75,10 @@ func answered(t *testing.T, l *lesson.Lesson) (right, wrong answers) {
 	for _, b := range l.Blocks {
 		switch b := b.(type) {
 		case *lesson.Predict:
-			choose(fmt.Sprint("predict-", b.Number), b.Answers(), false)
-			choose(fmt.Sprint("predict-", b.Number, "-saw"), b.Saw.Options, true)
+			if b.Counts() {
+				choose("predict-"+b.ID(), b.Answers(), false)
+				choose("predict-"+b.ID()+"-saw", b.Saw.Options, true)
+			}
 		case *lesson.Draws:
 			choose(fmt.Sprint("draws-", b.Number), b.Answers(), false)
 		case *lesson.Question:
