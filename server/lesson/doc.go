@@ -122,7 +122,7 @@
 //
 // In a lesson with counters, the article also has the class ql-reading, a challenge is in a <div class="ql-task">, and a figure is in:
 //
-//	<ql-spread data-heights="344:410 … 1120:480" data-steps>            the figure's least heights; a script sets data-place
+//	<ql-spread data-heights="344:410 … 1120:480" data-view data-steps>  the figure's least heights; a script sets data-place
 //	  <div class="ql-lead">heading and text</div>
 //	  <figure><quorum-lab data-layout="framed" data-counters=… data-hide=…></figure>        one name per line
 //	  <div class="ql-beside">controls, <p data-step>, predictions, the legend</div></ql-spread>

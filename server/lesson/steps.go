@@ -11,12 +11,8 @@ func (l *Lesson) SideBySide() bool {
 	return slices.ContainsFunc(l.Figures(), func(f *Figure) bool { return f.Counters != nil })
 }
 
-// Framed reports whether the figure is drawn in a frame of fixed height, which the page can pin. Consoles
-// need the page's whole width instead.
-func (f *Figure) Framed() bool {
-	hasConsoles := slices.ContainsFunc(f.View, func(v Text) bool { return v.Source == "consoles" })
-	return f.sideBySide && !hasConsoles
-}
+// Framed reports whether the figure is drawn in a frame of fixed height, which the page can pin.
+func (f *Figure) Framed() bool { return f.sideBySide }
 
 // markSteps gives the attribute data-step to a paragraph, or to the items of a list, whose first link to a moment is to
 // the latest figure.

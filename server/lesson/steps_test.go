@@ -21,7 +21,7 @@ func TestCountersOnAnyFigureOptALessonIn(t *testing.T) {
 		"hide: [legend]":                 {false, false},
 		"counters: []":                   {true, true},
 		"counters: []\nagainst: b":       {true, true},
-		"counters: []\nview: [consoles]": {false, true},
+		"counters: []\nview: [consoles]": {true, true},
 	} {
 		l, problems := twoFigures(keys, "")
 		if len(problems) > 0 {

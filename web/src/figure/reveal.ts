@@ -20,7 +20,7 @@ interface Band {
 }
 
 /** The offset at which a window of this height shows the most. A band that it shows whole counts double. A tie goes to current. */
-function bestOffset(bands: readonly Band[], height: number, most: number, current: number): number {
+export function bestOffset(bands: readonly Band[], height: number, most: number, current: number): number {
   const score = (offset: number): number => bands.reduce((sum, { top, bottom, weight }) => {
     const shown = Math.max(0, Math.min(bottom, offset + height) - Math.max(top, offset)) / Math.min(height, bottom - top);
     return sum + weight * (shown > 0.99 ? 2 : shown);

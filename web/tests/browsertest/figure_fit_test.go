@@ -1,37 +1,29 @@
 package browsertest
 
 import (
-	_ "embed"
 	"fmt"
 	"path"
-	"slices"
-	"strings"
 	"testing"
 
 	"quorumlab/web/tests/internal/testkit"
 )
 
-var (
-	readingLaptop = sight{width: 1366, height: 768, theme: "light", calm: true}
-	readingPhone  = sight{width: 390, height: 844, theme: "light", calm: true, safari: true}
-	readingSights = map[string]sight{"laptop": readingLaptop, "phone": readingPhone}
-)
-
-//go:embed testdata/inline-figures.txt
-var inlineFigures string
-
-// listedInline reports whether a figure, such as "paxos/one-value", is listed as not pinned on a device.
-func listedInline(figure, device string) bool {
-	for line := range strings.Lines(inlineFigures) {
-		if fields := strings.Fields(line); len(fields) > 0 && fields[0] == figure {
-			return slices.Contains(fields[1:], device)
-		}
-	}
-	return false
+func phoneOf(width, height int64) sight {
+	return sight{width: width, height: height, theme: "light", calm: true, safari: true}
 }
 
+var (
+	readingLaptop = sight{width: 1366, height: 768, theme: "light", calm: true}
+	readingPhone  = phoneOf(390, 664)
+	// These are what phones' browsers leave for the page, lowest first. Neighbors differ in width, because a page takes a small
+	// change of only the height for a toolbar's.
+	readingPhones = []sight{phoneOf(375, 553), readingPhone, phoneOf(360, 640), phoneOf(390, 720)}
+)
+
+func (s sight) window() string { return fmt.Sprintf("%d×%d", s.width, s.height) }
+
 // This uses the heights that the build measured, so it needs no live figure.
-func TestEveryLessonFigureIsPinnedUnlessItIsListed(t *testing.T) {
+func TestEveryLessonFigureIsPinned(t *testing.T) {
 	t.Parallel()
 	p := open(t, "/about", readingLaptop)
 	p.run(`window.heights = {}`)
@@ -40,67 +32,69 @@ func TestEveryLessonFigureIsPinnedUnlessItIsListed(t *testing.T) {
 			for (const part of html.split(/(?=<ql-spread )|<\/ql-spread>/))
 				for (const [, name] of part.matchAll(/ scenario="lesson\/([^"]+)"/g)) heights[name] = /^<ql-spread data-heights="([^"]+)"/.exec(part)?.[1]`)
 	}
-	for device, least := range map[string]int{"laptop": 165, "phone": 100} {
-		p.look(readingSights[device])
-		places := get[map[string]string](p, `Object.fromEntries(Object.entries(heights).map(([name, list]) => {
+	p.must("the lessons have figures", `Object.keys(heights).length >= 200`)
+	for _, size := range append([]sight{readingLaptop}, readingPhones...) {
+		p.look(size)
+		inline := get[[]string](p, `Object.keys(heights).filter(name => {
 			const spread = document.createElement('ql-spread');
-			spread.dataset.heights = list;
+			spread.dataset.heights = heights[name];
 			document.body.appendChild(spread).remove();
-			return [name, list ? spread.dataset.place : 'inline'];
-		}))`)
-		pinned := 0
-		for figure, place := range places {
-			if listedInline(figure, device) {
-				continue
-			}
-			pinned++
-			if place == "inline" {
-				t.Errorf("%s does not fit a %s: hide more of it, or list it in testdata/inline-figures.txt", figure, device)
-			}
-		}
-		t.Logf("%d of %d figures are pinned on a %s", pinned, len(places), device)
-		if pinned < least {
-			t.Errorf("want at least %d on a %s", least, device)
+			return !heights[name] || spread.dataset.place === 'inline';
+		})`)
+		if len(inline) > 0 {
+			t.Errorf("these are not pinned at %s; hide more of them: %v", size.window(), inline)
 		}
 	}
 }
 
-// misfit describes what is wrong with a live figure at one of its steps, or is "".
-const misfit = `window.misfit = (name, step) => {
-	const lab = pinned(name), within = s => [...lab.shadowRoot.querySelectorAll(s)], room = within('.panes')[0].getBoundingClientRect();
-	const cut = Math.max(...within('.panes:not(.tabbed) > * > *, .tabbed > :not(.behind) > *').map(e => e.getBoundingClientRect().bottom - room.bottom));
-	const {top, bottom} = step.getBoundingClientRect(), free = innerHeight - (spreadOf(name).dataset.place === 'top' ? lab.offsetHeight : 44);
-	return [
-		cut > 1 && 'a view is cut off by ' + Math.round(cut) + ' px',
-		!isWhole(name) && 'the figure is not wholly in the window',
-		bottom - top > free && 'the step is higher than the room for text',
-		lab.offsetHeight !== window.frameHeight && 'the figure has changed its size',
-	].filter(Boolean).join('; ');
-};`
+// fitHelpers defines misfit, which describes what is wrong with the figure named window.one while an element is read, or is "".
+const fitHelpers = `
+	window.frontPane = () => $in(one, '.pane:not(.tabbed > .behind)').at(-1);
+	window.misfit = element => {
+		const lab = pinned(one), isOnTop = spreadOf(one).dataset.place === 'top', {top, height} = element.getBoundingClientRect();
+		const textTop = isOnTop ? lab.getBoundingClientRect().bottom : 44, line = parseFloat(getComputedStyle(element).lineHeight);
+		const cut = frontPane().firstElementChild.getBoundingClientRect().bottom + frontPane().scrollTop - $in(one, '.panes')[0].getBoundingClientRect().bottom;
+		const mayScroll = isOnTop && lab.offsetHeight > 0.66 * innerHeight && frontPane().tabIndex === 0;
+		return [
+			cut > 1 && !mayScroll && 'a view is cut off by ' + Math.round(cut) + ' px',
+			!isWhole(one) && 'the figure is not wholly in the window',
+			(top < textTop - 1 || top + Math.min(height, 2 * line) > innerHeight + 1) && 'the text does not begin in view',
+			innerHeight - (isOnTop ? lab.offsetHeight : 44) < (isOnTop ? 5 * line : height) && 'there is too little room for the text',
+			lab.offsetHeight !== window.frameHeight && 'the figure has changed its size',
+		].filter(Boolean).join('; ');
+	};
+	window.gapAfter = spread => {
+		const blocks = e => [...e.querySelectorAll(':scope > div > *')].filter(block => block.offsetHeight > 0), next = spread.nextElementSibling;
+		const following = next.matches('ql-spread') ? blocks(next)[0] : next;
+		return following?.offsetHeight ? following.getBoundingClientRect().top - blocks(spread).at(-1).getBoundingClientRect().bottom : 0;
+	};`
 
 func TestAPinnedFigureFitsWithEachOfItsSteps(t *testing.T) {
 	t.Parallel()
+	devices := map[string][]sight{"laptop": {readingLaptop}, "phone": readingPhones[:1]}
+	if *every {
+		devices["phone"] = readingPhones
+	}
 	for _, page := range lessonPaths(t) {
 		id := path.Base(page)
 		if !*every && id != "two-phase-commit" {
 			continue
 		}
-		for device, size := range readingSights {
+		for device, sizes := range devices {
 			t.Run(id+"/"+device, func(t *testing.T) {
 				t.Parallel()
-				p := open(t, page, size)
-				p.run(lessonHelpers + testkit.StepHelpers + misfit + `await customElements.whenDefined('quorum-lab')`)
-				for _, name := range get[[]string](p, `[...document.querySelectorAll('ql-spread > figure')].map(f => f.id.slice('fig-'.length))`) {
-					p.run(`window.one = ` + text(name) + `; spreadOf(one).scrollIntoView({behavior: 'instant'}); pinned(one).wake()`)
-					p.until(name+" is live", `isLive(one)`)
-					inline := get[bool](p, `spreadOf(one).dataset.place === 'inline'`)
-					if inline != listedInline(id+"/"+name, device) {
-						t.Errorf("%s/%s is inline on a %s: %t, but testdata/inline-figures.txt says otherwise", id, name, device, inline)
-					}
-					p.run(`window.frameHeight = pinned(one).offsetHeight`)
-					p.answerPredictions()
-					if !inline {
-						p.readSteps(id + "/" + name + " on a " + device)
+				p := open(t, page, sizes[0])
+				p.run(lessonHelpers + testkit.StepHelpers + fitHelpers + `await customElements.whenDefined('quorum-lab')`)
+				names := get[[]string](p, `[...document.querySelectorAll('ql-spread > figure')].map(f => f.id.slice('fig-'.length))`)
+				for i, size := range sizes {
+					p.look(size)
+					for _, name := range names {
+						what := id + "/" + name + " at " + size.window()
+						p.beginFigure(name)
+						if i == 0 {
+							p.answerPredictions(what)
+						}
+						p.readSteps(what)
 					}
 				}
 			})
@@ -108,13 +102,50 @@ func TestAPinnedFigureFitsWithEachOfItsSteps(t *testing.T) {
 	}
 }
 
-// answerPredictions answers those in the spread of the figure named window.one.
-func (p *tab) answerPredictions() {
+func TestAFigureThatIsTooHighForAPhoneScrollsToWhatChanges(t *testing.T) {
+	t.Parallel()
+	p := open(t, "/lessons/isolation-levels", readingPhones[0])
+	p.run(lessonHelpers + testkit.StepHelpers + fitHelpers + `
+		window.shows = e => (r => r.top >= 0 && r.bottom <= frontPane().getBoundingClientRect().bottom)(e.getBoundingClientRect());
+		window.row = () => $in(one, '.cluster text').find(t => t.textContent === '↳')`)
+	p.beginFigure("doctors")
+	p.must("it begins with the consoles", `shows($in(one, '.console')[1]) && frontPane().scrollHeight > 1.5 * frontPane().clientHeight`)
+	p.must("the narration makes room", `$in(one, '.told')[0].offsetHeight === 0`)
+	p.answerPredictions("doctors")
+	p.until("the row that the run has written is in view", `frontPane().scrollTop > 0 && shows(row())`)
+	p.run(`frontPane().scrollTop = 0; pinned(one).figure.redraw()`)
+	p.must("the reader's own scrolling stays", `frontPane().scrollTop === 0`)
+}
+
+// beginFigure scrolls to a figure, waits until it is live, and names it window.one.
+func (p *tab) beginFigure(name string) {
+	p.Helper()
+	p.run(`window.one = ` + text(name) + `; spreadOf(one).querySelector('figure').scrollIntoView({behavior: 'instant'}); pinned(one).wake()`)
+	p.until(name+" is live", `isLive(one)`)
+	p.run(`window.frameHeight = pinned(one).offsetHeight`)
+}
+
+// mustFit reports what is wrong with the figure named window.one while an element is read.
+func (p *tab) mustFit(what, element string) {
+	p.Helper()
+	if wrong := get[string](p, `misfit(`+element+`)`); wrong != "" {
+		p.Errorf("%s: %s", what, wrong)
+	}
+}
+
+// answerPredictions answers those in the spread of the figure named window.one. What follows each press must appear with the figure.
+func (p *tab) answerPredictions(what string) {
 	p.Helper()
 	for i := range get[int](p, `spreadOf(one).querySelectorAll('.ql-predict').length`) {
-		p.run(fmt.Sprintf(`window.asked = spreadOf(one).querySelectorAll('.ql-predict')[%d]; option1(asked, 'A').click(); does(asked, 'Run it').click()`, i))
-		p.until("the prediction has run", `asked.matches('.saying') || !asked.nextElementSibling.hidden`)
-		p.run(`asked.querySelector('[data-saw] input')?.click()`)
+		p.run(fmt.Sprintf(`window.asked = spreadOf(one).querySelectorAll('.ql-predict')[%d]; option1(asked, 'A').click();
+			does(asked, 'Run it').scrollIntoView({block: 'end', behavior: 'instant'})`, i))
+		p.run(`does(asked, 'Run it').click()`)
+		p.until("the prediction has run", `asked.matches('.saying') || asked.querySelector('.ql-opt.right')`)
+		if get[bool](p, `asked.matches('.saying')`) {
+			p.mustFit(what+", the follow-up question", `asked.querySelector('[data-saw] legend')`)
+			p.run(`asked.querySelector('[data-saw] input').click()`)
+		}
+		p.mustFit(what+", the feedback", `asked.querySelector('[data-ask] [data-why=A]')`)
 	}
 }
 
@@ -122,12 +153,17 @@ func (p *tab) answerPredictions() {
 func (p *tab) readSteps(what string) {
 	p.Helper()
 	p.run(`await readAt(one, spreadOf(one))`)
-	for i := range get[int](p, `stepsOf(one).length`) {
+	steps := get[int](p, `stepsOf(one).length`)
+	for i := range steps {
 		p.run(fmt.Sprintf(`window.step = stepsOf(one)[%d]; await readAt(one, step)`, i))
 		p.run(`if (led(one).veiled || pinned(one).querySelector('.ql-rail > p:not([hidden])')) step.querySelector('a[data-moment]').click()`)
 		p.until(fmt.Sprintf("%s shows step %d", what, i+1), `step.querySelector('[aria-current]')`)
-		if wrong := get[string](p, `misfit(one, step)`); wrong != "" {
-			p.Errorf("%s, step %d: %s", what, i+1, wrong)
+		p.mustFit(fmt.Sprintf("%s, step %d", what, i+1), `step`)
+	}
+	// Stacked views need a frame so high that its text may end long before it.
+	if steps > 0 && !get[bool](p, `$in(one, '.views').length > 0`) {
+		if gap := get[float64](p, `gapAfter(spreadOf(one)) / innerHeight`); gap > 0.36 {
+			p.Errorf("%s: after it, the text is empty for %.0f%% of the window", what, 100*gap)
 		}
 	}
 }

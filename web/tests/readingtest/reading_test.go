@@ -8,7 +8,7 @@ import (
 
 // The scripts assert, and a failed assertion fails the test.
 
-func TestAFigureIsPinnedOnlyWhereItFits(t *testing.T) { testkit.Node(t, "placement.mjs") }
+func TestAPinnedFigureLeavesRoomForItsText(t *testing.T) { testkit.Node(t, "placement.mjs") }
 
 func TestAFigureHidesExactlyWhatItNames(t *testing.T) { testkit.Node(t, "trim.mjs") }
 

@@ -19,13 +19,17 @@ import { trimming } from "./trim-stage";
 /** The height of the row above a system's stage that opens its parts, in px. The build checks it against framed-figure.css. */
 export const partsRowHeight = 52;
 
+/** The height of a row of consoles with its padding, in px. Must match console.css. */
+export const consolesHeight = 244;
+
 /** The parts that a figure's view and tools add to the common ones. */
 export interface ListedParts {
   readonly tools: Part | null;
   readonly panels: readonly Part[];
 }
 
-const paneOf = (view: string): PaneName => (view === "cluster" || view === "spacetime" ? view : "details");
+/** Consoles stand above the stage, in its pane. */
+const paneOf = (view: string): PaneName => (view === "cluster" || view === "consoles" ? "cluster" : view === "spacetime" ? view : "details");
 
 /** Bulk traffic is mostly not narrated, so after this many events a sentence may contradict the picture. */
 const maxEventsSinceSentence = 40;
@@ -50,12 +54,14 @@ export const stageRoomIn = (space: number, { session }: View): number => space -
 export const atLatestEvent = (view: View): View => ({ ...view, stepped: !view.playing });
 
 export function framed(figure: Figure, common: CommonParts, { tools, panels }: ListedParts, links: Element | null): Layout {
-  const { stage, spacetime, narration, explanation, notice, playing } = common, { view = [], counters } = figure.options;
+  const { stage, consoles, spacetime, narration, explanation, notice, playing } = common, { view = [], counters } = figure.options;
   const listed = view.length > 0 ? view : ["cluster", "narration", "spacetime"];
   const names = [...new Set(listed.filter((name) => name !== "narration").map(paneOf))];
   const results = listed.includes("results") && h("div", { class: "results-room" });
   const details = h("div", { class: "under" }, results, ...panels.map((part) => part.element));
-  const contents = { cluster: stage.element, spacetime: spacetime.element, details };
+  const hasConsoles = listed.includes("consoles"), hasStage = listed.includes("cluster");
+  const cluster = hasConsoles ? h("div", {}, consoles.element, hasStage && stage.element) : stage.element;
+  const contents = { cluster, spacetime: spacetime.element, details };
   const panes = new Panes(names.map((name) => [name, contents[name]]), () => figure.redraw());
   const scoreboard = counters?.length === 0 ? null : new Scoreboard(counters), tabs = names.length > 1 ? panes.tabs : null;
   const caption = new Caption(figure, narration, explanation, true), chapters = new Chapters(figure);
@@ -68,7 +74,7 @@ export function framed(figure: Figure, common: CommonParts, { tools, panels }: L
     },
   };
   const breaking = tools && menuButton(figure, "break", Words.breaking, "cut", "narrow-only");
-  const diagrams = [names.includes("cluster") ? stage : null, names.includes("spacetime") ? spacetime : null];
+  const diagrams = [hasConsoles ? consoles : null, hasStage ? stage : null, names.includes("spacetime") ? spacetime : null];
   const trim = trimming(figure.options.hide ?? []);
   return {
     trim: (whole) => behindCurtain(trim(whole), figure.veil.client),
@@ -84,7 +90,7 @@ export function framed(figure: Figure, common: CommonParts, { tools, panels }: L
       ),
     ],
     parts: [tools, panes, scoreboard, ...diagrams, sentence, ...panels, playing, chapters].filter((part) => part !== null),
-    stageRoom: (now) => stageRoomIn(panes.stageRoom, now),
+    stageRoom: (now) => Math.max(1, stageRoomIn(panes.stageRoom - (hasConsoles ? consolesHeight : 0), now)),
     bringToFront: (name) => panes.select(name === undefined ? undefined : paneOf(name)),
   };
 }

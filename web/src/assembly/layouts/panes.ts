@@ -1,9 +1,11 @@
 // The views in a framed figure: the stage, the space-time diagram and the panels. They are stacked if they all fit, and are tabs
-// otherwise.
+// otherwise. A view that is too high by itself scrolls.
 
 import { h, setAttr } from "../../base/dom/dom";
-import type { Part } from "../../model/view/view";
+import { Lazy } from "../../base/dom/lazy";
+import type { Part, View } from "../../model/view/view";
 import { Words } from "../../base/words/reading";
+import type { PaneScroller } from "./pane-scroller";
 
 export type PaneName = "cluster" | "spacetime" | "details";
 
@@ -12,6 +14,7 @@ interface Pane {
   readonly content: HTMLElement;
   readonly element: HTMLElement;
   readonly tab: HTMLElement;
+  readonly scroller: Lazy<PaneScroller>;
 }
 
 const labels: Readonly<Record<PaneName, string>> = { cluster: Words.cluster, spacetime: Words.spacetime, details: Words.details };
@@ -34,12 +37,11 @@ export class Panes implements Part {
 
   /** The first of the contents starts in front. */
   constructor(contents: readonly (readonly [PaneName, HTMLElement])[], private readonly redraw: () => void) {
-    this.#panes = contents.map(([name, content]) => ({
-      name,
-      content,
-      element: h("div", { "class": "pane", "data-pane": name }, content),
-      tab: h("button", { type: "button", class: "ql-b", click: () => this.select(name) }, labels[name]),
-    }));
+    this.#panes = contents.map(([name, content]) => {
+      const element = h("div", { "class": "pane", "data-pane": name }, content);
+      const tab = h("button", { type: "button", class: "ql-b", click: () => this.select(name) }, labels[name]);
+      return { name, content, element, tab, scroller: new Lazy(async () => new (await import("./pane-scroller")).PaneScroller(element)) };
+    });
     this.element.append(...this.#panes.map((pane) => pane.element));
     this.tabs.append(...this.#panes.map((pane) => pane.tab));
     this.select(undefined);
@@ -63,7 +65,8 @@ export class Panes implements Part {
   }
 
   /** It must be called before the stage draws. */
-  update(): void {
+  update(view: View): void {
+    for (const { scroller } of this.#panes) scroller.now?.update(view);
     if (this.#height === 0) this.#measure();
     if (this.#checkTimer === undefined && this.#checkWanted) this.#checkTimer = setTimeout(() => this.#check());
   }
@@ -101,8 +104,12 @@ export class Panes implements Part {
       this.#setTabbed(true);
       return this.#requestCheck();
     }
-    // A view that has to scroll must be reachable by keyboard.
-    for (const { element, content } of this.#panes) setAttr(element, "tabindex", content.offsetHeight > this.#height ? "0" : undefined);
+    for (const { element, content, scroller } of this.#panes) {
+      const scrolls = content.offsetHeight > this.#height;
+      // A view that has to scroll must be reachable by keyboard. If its scroller fails to load, it still scrolls by hand.
+      setAttr(element, "tabindex", scrolls ? "0" : undefined);
+      if (scrolls) scroller.get().then(this.redraw, () => undefined);
+    }
     const excess = Math.max(...heights) - this.#height;
     if (excess > 0) this.element.dispatchEvent(new CustomEvent("ql-overflow", { bubbles: true, composed: true, detail: excess }));
   }

@@ -2,7 +2,7 @@
 
 import { h } from "../../base/dom/dom";
 import { icon } from "../../drawing/draw/icon";
-import { alive, handOver, inSight, labFor, revealFigure, textOf, type Lab, type Shown } from "./figures";
+import { alive, handOver, labFor, revealEffect, textOf, type Lab, type Shown } from "./figures";
 import { say } from "./words";
 
 export function serveActs(article: HTMLElement): void {
@@ -19,7 +19,7 @@ const firstButton = (lab: Lab): Element | null => (lab.closest("ql-spread") ?? l
 /** Does what a button says, line by line, and lets the run go on: what comes of it is the point. */
 async function act(lab: Lab, button: HTMLElement): Promise<void> {
   const lines = button.dataset["act"] ?? "";
-  if (!lab.contains(button) && !inSight(lab)) revealFigure(lab);
+  if (!lab.contains(button)) revealEffect(lab);
   const conductor = await alive(lab);
   // Where something is to be decided first, the figure says so.
   if (conductor.shut) return conductor.play();

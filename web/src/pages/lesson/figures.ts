@@ -54,6 +54,9 @@ export const branchOf = (lab: Lab): string => lab.getAttribute("branch") ?? "mai
 /** Whether a figure stays in view while its text scrolls. */
 export const isPinned = (lab: Lab): boolean => lab.closest('ql-spread:not([data-place="inline"])') !== null;
 
+/** Whether a figure stays in view while an element is read. */
+export const isPinnedBy = (lab: Lab, e: Element): boolean => isPinned(lab) && lab.closest("ql-spread") === e.closest("ql-spread");
+
 /** Tells a figure's follower that the reader has taken control of the run, or has returned to the lesson's. */
 export function handOver(lab: Lab, how: "taken" | "returned"): void {
   lab.dispatchEvent(new Event(`ql-${how}`));
@@ -64,7 +67,9 @@ const calm = matchMedia("(prefers-reduced-motion: reduce)");
 /** Brings an element into sight where it is not: the head of it, where there is no room for all. */
 export function reveal(e: Element, block: ScrollLogicalPosition = "nearest"): void {
   const behavior = calm.matches ? "auto" : "smooth";
-  e.scrollIntoView({ block: e.getBoundingClientRect().height > innerHeight ? "start" : block, behavior });
+  // The margin is what a figure on top covers.
+  const room = innerHeight - parseFloat(getComputedStyle(e).scrollMarginTop);
+  e.scrollIntoView({ block: e.getBoundingClientRect().height > room ? "start" : block, behavior });
 }
 
 /** Brings a figure into sight: its title too, where there is room for that and all of it. */
@@ -72,6 +77,11 @@ export function revealFigure(lab: Lab, block?: ScrollLogicalPosition): void {
   if (isPinned(lab)) return revealPinned(lab);
   const whole = lab.closest("figure");
   reveal(whole && whole.getBoundingClientRect().height <= innerHeight ? whole : lab, block);
+}
+
+/** Shows what a control in the text does to its figure. */
+export function revealEffect(lab: Lab): void {
+  if (isPinned(lab) || !inSight(lab)) revealFigure(lab);
 }
 
 /** A pinned figure is cut off only at either end of its text, so the page moves by just that much. */

@@ -3,7 +3,7 @@
 
 import { h } from "../../base/dom/dom";
 import { icon } from "../../drawing/draw/icon";
-import { alive, attend, branchOf, inSight, isPinned, labOf, reveal, revealFigure, type Lab } from "./figures";
+import { alive, attend, branchOf, inSight, isPinnedBy, labOf, reveal, revealFigure, type Lab } from "./figures";
 import { say } from "./words";
 
 export function serveLinks(article: HTMLElement): void {
@@ -19,8 +19,7 @@ export function serveLinks(article: HTMLElement): void {
     // A step looks the same whether it is clicked or scrolled to.
     const isStep = link.closest(".ql-beside [data-step]") !== null;
     void alive(lab).then((conductor) => conductor.show(at, { branch, view, why: !isStep }));
-    const isBeside = isPinned(lab) && lab.closest("ql-spread")?.contains(link);
-    if (isBeside) revealFigure(lab);
+    if (isPinnedBy(lab, link)) revealFigure(lab);
     else if (!inSight(lab)) {
       offerWayBack(lab, link);
       attend(lab);

@@ -1,6 +1,6 @@
 // Sliders and switches bound to a piece of a scenario's text: the figure runs again as they move, and keeps its moment.
 
-import { alive, handOver, inSight, labFor, revealFigure, textOf, type Lab } from "./figures";
+import { alive, handOver, labFor, revealEffect, textOf, type Lab } from "./figures";
 
 /** A piece of text, in two parts, round a value. */
 interface Bind {
@@ -75,7 +75,7 @@ class Varied {
     // A control in the text can be far from an inline figure. The page moves only once the pointer has let go.
     for (const input of inputs.filter((one) => !lab.contains(one))) {
       input.closest("label")?.addEventListener("click", ({ detail: clicks }) => {
-        if (clicks > 0 && !inSight(lab)) revealFigure(lab);
+        if (clicks > 0) revealEffect(lab);
       });
     }
     // A link, or a new start, brings back the run that the page has: then the controls say so.

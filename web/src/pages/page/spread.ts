@@ -51,9 +51,11 @@ class Spread extends HTMLElement {
 
   #place(): void {
     const leastHeight = (width: number): number => this.#measured.get(width) ?? listedHeight(this.dataset["heights"] ?? "", width);
-    this.#placement = placeFigure(this.#window.width, this.#window.height, leastHeight, !this.#comparing);
+    const needs = { leastHeight, view: this.dataset["view"] ?? "", mustBeInline: this.#comparing };
+    this.#placement = placeFigure(this.#window.width, this.#window.height, needs);
     this.dataset["place"] = this.#placement.place;
     this.style.setProperty("--ql-frame", `${this.#placement.height}px`);
+    this.style.setProperty("--ql-told", this.#placement.cramped ? "0px" : null);
   }
 }
 

@@ -15,7 +15,7 @@ import { listedHeight, placeFigure } from "../../pages/page/placement";
 import { Session } from "../../model/engine/session";
 import { eventAt, parseMoment } from "../../model/engine/time";
 import { Told } from "./engines";
-import { frameHeights, heightAroundViews } from "./frame-heights";
+import { frameHeights, heightAroundViews, uncrampedHeight } from "./frame-heights";
 
 interface Wanted {
   readonly key: string;
@@ -250,14 +250,14 @@ async function signs(asks: Asks, { module, text, attributes }: Wanted, { acts = 
 }
 
 /** A framed figure's size in a window. */
-function framedIn(windowWidth: number, height: number, heights: string): Sizes {
-  const placement = placeFigure(windowWidth, height, (width) => listedHeight(heights, width));
-  return { figure: placement.width, cluster: placement.width, spacetime: placement.width, frame: placement.height };
+function framedIn(windowWidth: number, height: number, heights: string, view: string): Sizes {
+  const placement = placeFigure(windowWidth, height, { leastHeight: (width) => listedHeight(heights, width), view });
+  return { figure: placement.width, cluster: placement.width, spacetime: placement.width, frame: uncrampedHeight(placement) };
 }
 
 async function first(told: Told, wanted: Wanted): Promise<First> {
   let heights = "";
-  const isFramed = wanted.attributes["data-layout"] === "framed";
+  const isFramed = wanted.attributes["data-layout"] === "framed", view = wanted.attributes["view"] ?? "";
   const drawn = async (as: Sizes): Promise<Element> => {
     size = as;
     const figure = await figureOf(told.again(), wanted);
@@ -266,9 +266,9 @@ async function first(told: Told, wanted: Wanted): Promise<First> {
   };
   const place = wanted.key.split(" ", 1)[0] ?? "";
   // A framed figure's size depends on its heights, which the first drawing measures.
-  const trial = isFramed ? await drawn(framedIn(390, 844, heights)) : undefined;
-  const onPhone = isFramed ? framedIn(390, 844, heights) : slim, phone = size.frame === onPhone.frame ? trial : undefined;
-  const desk = await drawn(isFramed ? framedIn(1366, 768, heights) : (broad[place] ?? lesson)), list = [...desk.querySelectorAll('.cluster [role="option"]')].map((o) => o.textContent ?? "").filter((text) => !text.startsWith("link "));
+  const trial = isFramed ? await drawn(framedIn(390, 664, heights, view)) : undefined;
+  const onPhone = isFramed ? framedIn(390, 664, heights, view) : slim, phone = size.frame === onPhone.frame ? trial : undefined;
+  const desk = await drawn(isFramed ? framedIn(1366, 768, heights, view) : (broad[place] ?? lesson)), list = [...desk.querySelectorAll('.cluster [role="option"]')].map((o) => o.textContent ?? "").filter((text) => !text.startsWith("link "));
   both(desk, phone ?? (await drawn(onPhone)));
   still(desk);
   return {

@@ -3,9 +3,10 @@
 import { isSystem } from "../../model/engine/program";
 import type { Figure } from "../../figure/figure";
 import { narrowInColumnBelow } from "../../figure/widths";
-import { partsRowHeight } from "../../assembly/layouts/framed-figure";
+import { consolesHeight, partsRowHeight } from "../../assembly/layouts/framed-figure";
 import { trimming } from "../../assembly/layouts/trim-stage";
 import { Picture } from "../../drawing/picture/picture";
+import type { Placement } from "../../pages/page/placement";
 import sheet from "../../../styles/framed-figure.css" with { type: "text" };
 
 /** The figure's widths on small and ordinary phones, in the two columns, and inline. */
@@ -55,6 +56,9 @@ export function heightAroundViews(figure: Element, width: number): number {
   return height;
 }
 
+/** The height of a frame that has its narration, and leaves its views as much room as this placement does. */
+export const uncrampedHeight = ({ height, cramped }: Placement): number => height + (cramped ? narrowRows.narration : 0);
+
 /** Returns a list for listedHeight in page/placement.ts. */
 export function frameHeights(figure: Figure): string {
   const shown = figure.shown(), { element, options } = figure;
@@ -69,6 +73,7 @@ export function frameHeights(figure: Figure): string {
   const spaceTime = has("spacetime") ? figure.diagram.height(view) + spaceTimeHeading + (decl.masses ? trafficCharts : 0) : 0;
   const panels = options.view?.some((name) => longViews.includes(name)) ? minLongView : minPanels;
   const others = Math.max(spaceTime, has("details") ? panels : 0);
-  const leastAt = (width: number): number => heightAroundViews(element, width) + Math.max(others, has("cluster") ? stageHeight(width) : 0);
+  const consoles = element.querySelector(".consoles") ? consolesHeight : 0, hasStage = element.querySelector(".cluster") !== null;
+  const leastAt = (width: number): number => heightAroundViews(element, width) + Math.max(others, consoles + (hasStage ? stageHeight(width) : 0));
   return widths.map((width) => `${width}:${leastAt(width)}`).join(" ");
 }
