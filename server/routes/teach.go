@@ -79,7 +79,7 @@ const (
 
 // The words of the stages for a figure with a curtain, a replay, and a challenge without a solution. [pages.TeachWords] has the others.
 const (
-	clientViewHeading     = "What {client} knows"
+	clientViewHeading     = "What the client knows"
 	replayHeading         = "The same run with one change"
 	classWatchesReplay    = "watches the run again, with the change from the correct answer."
 	pressReplay           = "Play"
@@ -171,7 +171,7 @@ func (p *planner) predict(b *lesson.Predict) {
 	}
 	switch {
 	case f.Curtain != nil: // the point is that several runs look alike, which the figure's title may say
-		x.Heading, x.Class = pages.Put(clientViewHeading, "client", f.Curtain.Client.Source), w.VotesThenSees
+		x.Heading, x.Class = clientViewHeading, w.VotesThenSees
 		p.add(x, voteMinutes, w.PressReveal)
 	case answering != shown && p.held: // the replay's branch is the answer
 		x.Class, x.Branch, x.At = w.VotesThenSees, shown, b.Until.Source

@@ -45,3 +45,5 @@ for (const [name, gone] of Object.entries({ status: /leader/, notes: /term 1/, c
 assert.deepEqual(detailed("commit").cards[0].widgets[0].lines[0].cells, cells("2"));
 assert.deepEqual(["ids", "Server/ids", "Client/ids"].map((name) => detailed(name).cards[0].anonymous), [true, true, false]);
 assert.deepEqual(withPhrases({ flying: [{ kind: "Beat" }, { kind: "Vote" }] }, detailed("Beat")).flying, [{ kind: "Vote" }]);
+const phrased = withPhrases({ flying: [{ kind: "Put", arg: "$&=1" }] }, { phrases: [{ kind: "Put", text: "Set %" }] });
+assert.deepEqual(phrased.flying, [{ kind: "Set $&=1", arg: "" }]);

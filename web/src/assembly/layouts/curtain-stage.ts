@@ -11,7 +11,7 @@ export function behindCurtain(view: View, client: string | undefined): View {
   if (client === undefined || !frame.nodes.some(({ id }) => id === client)) return view;
   const cards = frame.nodes.map(({ id, outside, status }): Card => ({
     id,
-    title: outside ? Words.client : Words.server,
+    title: frame.names?.[id] ?? (outside ? Words.client : Words.server),
     icon: outside ? "client" : "server",
     tier: outside ? 0 : 1,
     status: id === client ? labelOf(decl.statuses, status) : Words.unknown,

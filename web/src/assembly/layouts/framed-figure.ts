@@ -77,7 +77,7 @@ export function framed(figure: Figure, common: CommonParts, { tools, panels }: L
   const diagrams = [hasConsoles ? consoles : null, hasStage ? stage : null, names.includes("spacetime") ? spacetime : null];
   const trim = trimming(figure.options.hide ?? []);
   return {
-    trim: (whole) => behindCurtain(trim(whole), figure.veil.client),
+    trim: (whole) => trim(behindCurtain(whole, figure.veil.client)),
     content: [
       links,
       tools?.element,

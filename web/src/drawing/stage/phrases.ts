@@ -8,7 +8,7 @@ export function withPhrases(scene: Scene, { phrases }: Stage): Scene {
   const flying = scene.flying.flatMap((message) => {
     const phrase = phrases.find((w) => w.kind === message.kind), refusal = message.intent === "no" ? phrase?.refusal : undefined;
     if (phrase?.text === "") return [];
-    return phrase ? { ...message, kind: refusal ?? phrase.text, arg: "" } : message;
+    return phrase ? { ...message, kind: (refusal ?? phrase.text).replace("%", () => message.arg), arg: "" } : message;
   });
   return { ...scene, flying };
 }

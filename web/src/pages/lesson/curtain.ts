@@ -91,7 +91,7 @@ export class Curtain {
   #ask(): void {
     fill(
       this.#place,
-      h("p", { class: "ask" }, say("curtained", { client: this.#client })),
+      h("p", { class: "ask" }, say("curtained")),
       ...this.#among.map((what) => h("button", { type: "button", class: "ql-b", click: () => void this.#lift(what) }, words(what))),
       this.#status,
     );

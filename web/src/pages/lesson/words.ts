@@ -51,7 +51,7 @@ const english = {
   startAgain: "Start over",
   backToText: "Back to the text",
 
-  curtained: "You see only what {client} sees. Which of these happened?",
+  curtained: "You see only what the client sees. Which of these happened?",
   guessedSo: "The answer: {what}, as you guessed.",
   guessedOther: "The answer: {what}. You guessed: {guess}.",
   drawn: "seed {seed}",
