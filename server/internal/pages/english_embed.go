@@ -20,7 +20,7 @@ func englishEmbed() EmbedWords {
 		Attributes: []Told{
 			{"scenario", "The scenario to run, named as in its page’s URL: `raft/leader-crash`."},
 			{"sandbox", "A system’s sandbox to run in place of a scenario, named as in its page’s URL: `kafka`."},
-			{"show", "The parts to show, from `counters stage incidents settings code`. See the next section."},
+			{"show", "The parts to show, from `counters stage incidents settings code spacetime faults`. See the next section."},
 			{"at", "The time to start at: `513ms`, or `381.25ms#2` for the second event at that time."},
 			{"seed", "Overrides the random seed, which gives a different run of the same scenario."},
 			{"nodes", "Overrides the number of nodes, within the protocol’s limits."},
@@ -41,15 +41,17 @@ func englishEmbed() EmbedWords {
 		PartNames:    []Told{{"counters", "Counters"}, {"stage", "Stage"}, {"incidents", "Incidents"}, {"settings", "Settings"}, {"code", "Code"}},
 
 		Whole:      "Sandboxes",
-		WholeAbout: "Give your readers a system’s sandbox, with its incidents and settings. It fits a 600 px column and is 696 px high.",
+		WholeAbout: "Give your readers a system’s sandbox, with its incidents and settings. It fits a column of text or a phone. It is 696 px high, and grows if it needs more.",
 		WholeLines: "HTML for a sandbox",
 		WholeText:  []string{"`show` lists the parts that you want. A sandbox has the first four by default."},
 		PartTerms: []Told{
 			{"counters", "The numbers above the stage, such as acknowledged and lost writes."},
-			{"stage", "The picture of the cluster. A tall one scrolls inside the figure, and follows the incident."},
+			{"stage", "The picture of the cluster."},
 			{"incidents", "Buttons that cause a fault or repair it. When an incident has played out, a card explains the result."},
 			{"settings", "The system’s main settings. A change reruns the same incidents."},
 			{"code", "The scenario’s text, and the Python program if there is one."},
+			{"spacetime", "The stage with its space-time diagram."},
+			{"faults", "Buttons to crash a node or cut the network, in any scenario."},
 		},
 		WholeAfter: []string{
 			"`show` also works with `scenario` and with your own text. A Python program has no incidents or settings. Every figure has the narration and the playback controls, and waits for the reader to press Play or an incident.",
@@ -69,7 +71,7 @@ func englishEmbed() EmbedWords {
 		VitePressLines:       "Markdown for a VitePress page",
 
 		Frame:      "Iframe",
-		FrameAbout: "For pages that don’t allow third-party scripts. The figure stays inside the iframe, and scrolls if the iframe is less than 720 px high.",
+		FrameAbout: "For pages that don’t allow third-party scripts. The figure fits the iframe’s height: a tall cluster is scaled down, and views that don’t fit together become tabs.",
 		FrameText:  []string{"The iframe takes the same options in its URL:"},
 		Query: []Told{
 			{"?at=513ms", "The time to start at."},

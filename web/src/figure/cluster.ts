@@ -40,8 +40,8 @@ export class Cluster implements Part {
   readonly #options = h("div", { class: "ql-vh" });
   /** The text form of the stage's cards that belong to no node. */
   readonly #asides = h("p", { class: "ql-vh" });
-  readonly #cluster = new Picture(this.#svg, () => this.#view && this.update(this.#view));
-  readonly #width = new Width(this.element, () => this.#view && this.update(this.#view));
+  readonly #cluster = new Picture(this.#svg, () => this.surface.redraw());
+  readonly #width = new Width(this.element, () => this.surface.redraw());
   readonly #uid = newId();
   #view: View | undefined;
   #flying: readonly Flying[] = [];
@@ -90,6 +90,7 @@ export class Cluster implements Part {
   readonly surface: Surface = {
     svg: this.#svg,
     drawing: this.#cluster,
+    redraw: () => this.#view && this.update(this.#view),
     hit: ({ x, y }) => this.#cluster.hit(x, y),
     nodeAt: (id) => this.#cluster.nodeAt(id),
     links: () => this.#cluster.linked(),
@@ -118,7 +119,7 @@ export class Cluster implements Part {
       const node = view.run.event(view.k)?.n;
       if (node) changed.add(node);
     }
-    const [wide, height] = this.surface.fit?.(view, width) ?? [width, this.height(view)];
+    const fitted = this.surface.fit?.(view, width), [wide, height] = fitted ?? [width, this.height(view)];
     // A diagram says nothing as icons, so a compact figure draws its nodes as circles. So it does if the icons don't fit.
     const { stage, ...bare } = view.frame, asCircles = this.compact && (stage?.rows === true || this.#tooManyIcons);
     const frame = asCircles ? bare : view.frame, limit = this.#tooManyIcons ? height : this.maxHeight?.(view);
@@ -126,7 +127,7 @@ export class Cluster implements Part {
     yield* this.#cluster.steps({
       width: wide,
       height,
-      maxHeight: this.surface.fit ? undefined : (limit ?? (stage?.rows && maxDiagramHeight)) || undefined,
+      maxHeight: fitted ? fitted[2] : (limit ?? (stage?.rows && maxDiagramHeight)) || undefined,
       unscaled: this.unscaled || this.#tooManyIcons || (view.whole && view.narrow),
       lossless: this.lossless,
       callouts: view.callouts,

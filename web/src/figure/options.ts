@@ -5,8 +5,10 @@ import type { View } from "../model/view/view";
 
 /** The parts that a sandbox shows by default on another page. */
 export const sandboxParts: readonly string[] = ["counters", "stage", "incidents", "settings"];
+/** The parts that a scenario shows by default in an iframe. */
+export const iframeParts: readonly string[] = ["counters", "stage", "spacetime", "faults"];
 /** The parts that an author can list. */
-export const embedParts: readonly string[] = [...sandboxParts, "code"];
+export const embedParts: readonly string[] = [...sandboxParts, "code", "spacetime", "faults"];
 
 export interface FigureOptions {
   /** The full player, rather than a small figure with controls to inject faults and step. */

@@ -1,7 +1,6 @@
 // On a phone, brings the node that an incident hits onto the first screen, with as many as possible of the cards that the end card will
 // pin. The page stays where it is, with its headline and its scoreboard, and the picture scrolls within the room that they leave.
-// Consoles would fill that room, so they move below the picture unless the reader is working in them. An embedded figure does the same at any
-// width, within its own viewport.
+// Consoles would fill that room, so they move below the picture unless the reader is working in them.
 
 import type { Session } from "../model/engine/session";
 import type { Cluster } from "./cluster";
@@ -51,8 +50,8 @@ export class Reveal implements Part {
   /** Whether the reader has used a console since they last used the playback bar, which has the incidents. */
   #typing = false;
 
-  /** footer: holds the incidents. viewport: the element that an embedded figure's picture scrolls in. */
-  constructor(private readonly cluster: Cluster, private readonly consoles: Element, private readonly footer: HTMLElement, private readonly viewport?: HTMLElement) {
+  /** footer: holds the incidents. */
+  constructor(private readonly cluster: Cluster, private readonly consoles: Element, private readonly footer: HTMLElement) {
     this.element = cluster.focusable;
     for (const type of ["click", "keydown"]) {
       for (const e of [consoles, footer]) e.addEventListener(type, () => (this.#typing = e === consoles), true);
@@ -61,7 +60,7 @@ export class Reveal implements Part {
 
   update(view: View): void {
     const { story, session, card } = view, { element } = this;
-    if (!(view.narrow || this.viewport) || (story && !story.outcome && session !== this.#session)) {
+    if (!view.narrow || (story && !story.outcome && session !== this.#session)) {
       if (this.#key) this.#key = element.style.cssText = "";
       this.consoles.removeAttribute("data-below");
       return;
@@ -94,13 +93,7 @@ export class Reveal implements Part {
   }
 
   #show(bands: readonly Band[], calm: boolean): void {
-    const { element, viewport } = this, behavior = calm ? "instant" : "smooth";
-    if (viewport) {
-      const { scrollTop, scrollHeight, clientHeight } = viewport, above = element.getBoundingClientRect().top - viewport.getBoundingClientRect().top + scrollTop;
-      const shifted = bands.map((b) => ({ ...b, top: b.top + above, bottom: b.bottom + above }));
-      if (!this.#typing) viewport.scrollTo({ top: bestOffset(shifted, clientHeight, scrollHeight - clientHeight, scrollTop), behavior });
-      return;
-    }
+    const { element } = this, behavior = calm ? "instant" : "smooth";
     const floor = Math.min(innerHeight, this.footer.getBoundingClientRect().top);
     const height = floor - element.getBoundingClientRect().top;
     // A reader who has scrolled is looking at something else.

@@ -22,6 +22,8 @@ import * as Say from "../base/words/player";
 const cacheWindows = 1.5;
 /** The minimum time between updates of the window label during playback, in ms. */
 const labelIntervalMs = 250;
+/** A narrower diagram, in px, has no room for time beside its names. One in an iframe is that narrow until the iframe has its size. */
+const minWidth = 100;
 /** The width from which the heading has room for its long texts, in px. */
 const roomyHeading = 960;
 
@@ -133,7 +135,7 @@ export class SpaceTime implements Part {
 
   update(view: View): void {
     this.#view = view;
-    if (!this.#width.px && !this.closedWidth) return;
+    if ((this.#width.px || (this.closedWidth ?? 0)) < minWidth) return;
     this.#clocks?.update(view, () => this.hands.why(undefined));
     const { run, from, to } = view;
     [this.#from, this.#to] = [from, to];

@@ -1,7 +1,13 @@
 package browsertest
 
 import (
+	"fmt"
+	"html"
+	"io"
+	"net/http"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -16,16 +22,24 @@ const embedHelpers = `
 	};
 	window.smallestText = () => Math.min(...$$('.cluster text').filter(t => t.textContent && t.checkVisibility())
 		.map(t => parseFloat(getComputedStyle(t).fontSize) * Math.hypot(t.getScreenCTM().a, t.getScreenCTM().b)));
+	const framed = document.body.matches('.ql-embed'), controls = '.ql-b, .as-link, .switch, [role=slider], textarea';
+	const seen = e => e.checkVisibility({visibilityProperty: true}), box = selector => $(selector).getBoundingClientRect();
+	const scrolls = e => e.scrollHeight > e.clientHeight + 1 && getComputedStyle(e).overflowY !== 'visible';
+	const isSandbox = lab.figure.options.sandbox;
 	window.flaws = () => Object.entries({
-		'higher than 700 px': lab.offsetHeight > 700,
-		'wider than its column': fig().scrollWidth > lab.clientWidth + 1,
+		'the iframe scrolls': framed && document.documentElement.scrollHeight > innerHeight,
+		'wider than its column': document.documentElement.scrollWidth > innerWidth,
 		'a counter is hidden': !$('.scoreboard b') || !$$('.scoreboard :is(b, dt)').every(inFigure),
-		'the stage is too low': $('.viewport').clientHeight < 240,
-		'the stage is cut off': lab.clientWidth >= 600 && !$('.console') && $('.cluster').offsetHeight > $('.viewport').clientHeight,
-		'the stage has text under 11 px': smallestText() < 10.99,
-		'no way to the incidents': ![$('.incidents .ql-b'), button('Incidents'), button('Incidents and settings')].some(inFigure),
-		'no way to the settings': !inFigure(button('Settings')),
-		'no playback controls': !inFigure($('.controls .main')),
+		'a note is hidden': !$$('.scoreboard small').every(e => inFigure(e) && e.offsetWidth > 8),
+		'the stage is too low': box('.cluster').height < 150,
+		'the stage is cut off': !inFigure($('.cluster .field > svg')) || box('.cluster .field > svg').bottom > box('.cluster .field').bottom + 2,
+		'the stage has text that is too small': smallestText() < (framed ? 7 : 10.99),
+		'a control is cut off': !$$(controls).filter(seen).every(inFigure),
+		'a part has to be scrolled': $$('.lab *').some(e => e.querySelector(controls + ', .cluster') && scrolls(e)),
+		'no way to the incidents': isSandbox && ![$('.incidents .ql-b'), button('Incidents')].some(inFigure),
+		'no way to the settings': isSandbox && !inFigure(button('Settings')),
+		'no way to a fault': !isSandbox && !$$('.acting').some(inFigure),
+		'no playback controls': !inFigure(button('Play') ?? button('Replay')) || !inFigure($('.chapters [role=slider]')),
 		'the page has scrolled': scrollY !== window.scrolled,
 	}).filter(([, is]) => is).map(([flaw]) => flaw);
 	// The test scrolls to what it clicks.
@@ -53,30 +67,141 @@ func (p *tab) finishIncident() {
 	p.Helper()
 	p.until("the incident has an end", `lab.figure.shown()?.story?.outcome && !lab.figure.player.teller.stale`)
 	p.run(`lab.figure.player.pause(); skipToEnd()`)
-	p.until("the end card shows", `inFigure($('.answer h2'))`)
+	p.until("the end card shows", `$('.caption.ended .end-card')?.checkVisibility()`)
+}
+
+// offered returns the code that a player's Embed dialog has under an ID.
+func offered(t *testing.T, page, id string) string {
+	t.Helper()
+	r, err := http.Get(site + page)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer r.Body.Close()
+	body, err := io.ReadAll(r.Body)
+	if err != nil {
+		t.Fatal(err)
+	}
+	found := regexp.MustCompile(`id="` + id + `"[^>]*>([^<]+)</pre>`).FindSubmatch(body)
+	if found == nil {
+		t.Fatalf("%s has no %s", page, id)
+	}
+	return html.UnescapeString(string(found[1]))
+}
+
+// embedWidths are those of a column of text and of two phones.
+var embedWidths = []int{640, 390, 360}
+
+// pasted opens the element or the iframe that a page offers. fits checks it at each of embedWidths, and leaves it at the last.
+func pasted(t *testing.T, page, form string) (p *tab, fits func(when string)) {
+	t.Helper()
+	var address string
+	height, lost := 720, 0
+	if form == "element" {
+		address = guest(t, offered(t, page, "tag-lines")+`<div style="height: 2000px"></div>`, nil)
+	} else {
+		// Scripts can't look into another origin's iframe, so its page gets a window of the iframe's size.
+		found := regexp.MustCompile(`(?s)src="([^"]+)".*height="(\d+)"`).FindStringSubmatch(offered(t, page, "frame-lines"))
+		address, lost = html.UnescapeString(found[1]), 16 // to a plain page's margins
+		height, _ = strconv.Atoi(found[2])
+	}
+	at := func(width int) sight { return sight{width: int64(width - lost), height: int64(height), theme: "light"} }
+	p = openAt(t, address, at(embedWidths[0]))
+	p.alive()
+	p.run(sandboxHelpers + ";" + embedHelpers)
+	return p, func(when string) {
+		p.Helper()
+		for _, width := range embedWidths {
+			p.look(at(width))
+			p.run(`window.scrolled = scrollY`)
+			p.flawless(fmt.Sprintf("%s, at %d px", when, width))
+		}
+	}
 }
 
 func TestAnEmbeddedSandboxFitsItsColumn(t *testing.T) {
 	t.Parallel()
+	// The last step of the end card is a restart in rabbitmq, and a violation in replication.
+	sample := []string{"kafka/iframe", "saga/element", "rabbitmq/iframe", "replication/element"}
 	for _, e := range all.Playable() {
-		name := e.Protocol.Name
-		// The last step of the end card is a restart in rabbitmq, and a violation in replication.
-		if e.Protocol.Sandbox == nil || !*every && !slices.Contains([]string{"raft", "saga", "rabbitmq", "replication"}, name) {
-			continue
+		for _, form := range []string{"element", "iframe"} {
+			name := e.Protocol.Name
+			if e.Protocol.Sandbox == nil || !*every && !slices.Contains(sample, name+"/"+form) {
+				continue
+			}
+			t.Run(name+"/"+form, func(t *testing.T) {
+				t.Parallel()
+				p, fits := pasted(t, "/play/"+name, form)
+				p.until("an incident applies", `$('.setting [aria-pressed], .setting [aria-checked], .setting output') && $('.incidents .ql-b:not([aria-disabled])')`)
+				fits("at first")
+				p.must("it leaves the focus to the page", `document.activeElement === document.body`)
+				for _, sheet := range []string{"Settings", "Incidents"} {
+					p.click(`button('` + sheet + `')`)
+					p.flawless("with its " + sheet)
+				}
+				p.click(`$('.incidents .ql-b:not([aria-disabled])')`)
+				p.finishIncident()
+				fits("with the end card")
+				p.run(`button('Show why')?.click()`)
+				p.flawless("at the end card's first step")
+				for get[bool](p, `!!button('Next step')`) {
+					p.click(`button('Next step')`)
+				}
+				p.flawless("at its last step")
+			})
 		}
-		t.Run(name, func(t *testing.T) {
+	}
+}
+
+func TestAnEmbeddedScenarioFitsItsColumn(t *testing.T) {
+	t.Parallel()
+	cases := [][2]string{{"raft/leader-crash", "iframe"}}
+	if *every {
+		cases = append(cases, [2]string{"raft/leader-crash", "element"}, [2]string{"twophase/blocked", "iframe"}, [2]string{"kafka/acks-1", "iframe"})
+	}
+	for _, c := range cases {
+		t.Run(c[0]+"/"+c[1], func(t *testing.T) {
 			t.Parallel()
-			p := inColumn(t, `<quorum-lab sandbox="`+name+`"></quorum-lab>`, desktop)
-			p.until("an incident applies", `$('.setting [aria-pressed], .setting [aria-checked], .setting output') && $('.incidents .ql-b:not([aria-disabled])')`)
-			p.flawless("at first")
-			p.must("it leaves the focus to the page", `document.activeElement === document.body`)
-			p.click(`$('.incidents .ql-b:not([aria-disabled])')`)
+			p, fits := pasted(t, "/play/"+c[0], c[1])
+			fits("at first")
 			p.finishIncident()
-			p.flawless("with the end card")
-			p.run(`$$('.steps button').at(-1)?.click()`)
-			p.flawless("at a step of the end card")
+			fits("with the end card")
+			if c[1] == "iframe" {
+				p.click(`button('Space-time')`)
+				p.must("a tab has the whole diagram", `inFigure($('.st .field')) && $('.st .field').checkVisibility({visibilityProperty: true})`)
+				p.flawless("with the diagram")
+			}
 		})
 	}
+}
+
+func TestAWideEmbedHasTheFullEndCardBesideItsStage(t *testing.T) {
+	t.Parallel()
+	p := figure(t, "/embed/twophase/sandbox", sight{width: 1200, height: 720, theme: "light"})
+	p.run(sandboxHelpers + ";" + embedHelpers)
+	p.until("an incident applies", `$('.setting [aria-pressed]') && $('.incidents .ql-b:not([aria-disabled])')`)
+	p.click(`$('.incidents .ql-b:not([aria-disabled])')`)
+	p.until("the incident has an end", `lab.figure.shown()?.story?.outcome && !lab.figure.player.teller.stale`)
+	p.run(`lab.figure.player.pause(); skipToEnd()`)
+	p.until("only the full card shows", `inFigure($('.answer h2')) && !$('.caption.ended')`)
+	p.must("it fits the iframe", `document.documentElement.scrollHeight <= innerHeight && inFigure($('.cluster .field > svg'))`)
+	p.look(sight{width: 640, height: 720, theme: "light"})
+	p.until("in one column, the short card has the repair", `!inFigure($('.answer h2')) && $$('.caption .choices button').some(b => b.textContent === lab.figure.shown().story.outcome.recover.title)`)
+}
+
+func TestACompactEmbedShowsAProgramsFields(t *testing.T) {
+	t.Parallel()
+	const program = "class Server:\n    def start(self):\n        self.status = \"open\"\n        self.balance = 4711\n====\ncluster script\nrun 100ms"
+	p := inColumn(t, `<quorum-lab compact at="50ms"><pre slot="text">`+program+`</pre></quorum-lab>`, phone)
+	p.until("each node shows the field", `$$('.cluster text').filter(t => /4,?711/.test(t.textContent) && inFigure(t)).length === 3`)
+	p.must("it is still compact", `lab.offsetHeight <= 360`)
+}
+
+func TestADiagramWithoutRoomLogsNoError(t *testing.T) {
+	t.Parallel()
+	p := inColumn(t, `<quorum-lab scenario="mutex/contention"></quorum-lab>`, desktop)
+	p.run(`$('.st').style.width = '2px'`)
+	p.must("its drawing keeps a valid width", `Number($('.st-well').getAttribute('width')) > 0`)
 }
 
 func TestAReaderOnAPhoneLosesARecordAndFixesItInAnEmbed(t *testing.T) {

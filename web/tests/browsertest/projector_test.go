@@ -123,6 +123,34 @@ func TestAProjectedPollFitsBesideASystemAndBesideConsoles(t *testing.T) {
 	}
 }
 
+func TestTheProjectorNeverHidesPartOfThePollsStage(t *testing.T) {
+	t.Parallel()
+	lessons := []string{"two-phase-commit"}
+	if *every {
+		lessons = append(lessons, "elections", "paxos", "sagas", "retry-storm")
+	}
+	for _, lesson := range lessons {
+		t.Run(lesson, func(t *testing.T) {
+			teacher := open(t, "/teach/"+lesson, desktop)
+			teacher.startClass(teachOnce)
+			teacher.takeStep("Start poll")
+			p := open(t, "/room/"+get[string](teacher, `lab.room.code`)+"/screen", sight{width: 1280, height: 800, theme: "light"})
+			p.until("the poll and the run have loaded", `document.querySelector('.ql-votes') && fig()?.matches('.alive') && drawn()`)
+			// This observer is called after the projector's, and before the frame is painted.
+			p.run(`window.hidden = () => $('.cluster .field > svg').getBoundingClientRect().bottom - $('.cluster').getBoundingClientRect().bottom;
+				window.resizes = [];
+				new ResizeObserver(() => resizes.push(hidden())).observe($('.cluster'))`)
+			teacher.takeStep("Close poll and play the answer")
+			p.until("the answer has taken its room", `document.querySelector('.ql-correct') && resizes.length > 1`)
+			p.must("no frame has cut the stage off", `Math.max(...resizes) < 4`)
+			for _, size := range [][2]int64{{1366, 768}, {1024, 768}, {1920, 1080}} {
+				p.look(sight{width: size[0], height: size[1], theme: "light"})
+				p.must(fmt.Sprint("the stage is whole at ", size), `hidden() < 4`)
+			}
+		})
+	}
+}
+
 func TestProjectedQuestionsAndChallengesAreLegibleFromTheBackRow(t *testing.T) {
 	t.Parallel()
 	r := openRoom(t, map[string]any{"name": "Ms Okafor", "scenario": election, "at": []int{250_000}, "can": 1})

@@ -87,18 +87,18 @@ async function look(text: string, most: number): Promise<string[]> {
 /** The room that a sandbox's stage has in a window of 1366 × 768, in px; the width beside charts; and the height under consoles. */
 const laptop = { width: 988, height: 490, besideCharts: 589, underConsoles: 246 };
 
-/** The width of the stage in an iframe of 640 px. The element has more. */
+/** The width of the stage in a 600 px column. */
 const embedWidth = 598;
 
-/** What is wrong with the compact form of a sandbox's stage, at an early and a late frame. scrolls: it is known not to fit. */
-function faultsInEmbed(decl: Scene["decl"], frames: readonly Scene["frame"][], scrolls: boolean): string[] {
-  const faults: string[] = [], places = new Set<string>(), most = embedStage.aboveCard;
+/** What is wrong with the compact form of a sandbox's stage, at an early and a late frame. grows: it is known not to fit. */
+function faultsInEmbed(decl: Scene["decl"], frames: readonly Scene["frame"][], grows: boolean): string[] {
+  const faults: string[] = [], places = new Set<string>(), most = embedStage.oneColumn;
   for (const frame of frames) {
     const svg = document.body.appendChild(document.createElementNS("http://www.w3.org/2000/svg", "svg")), picture = new Picture(svg);
     picture.render({ ...within(embedWidth, most), decl, frame, t: frame.t, flying: [], changed: new Set(), still: true });
     const cards = frame.stage?.cards.filter((c) => c.style !== "heading") ?? [];
     const fits = svg.clientHeight <= most && !frame.stage?.consoles;
-    if (fits === scrolls) faults.push(fits ? "it fits an embed, but is listed as scrolling" : `it is ${svg.clientHeight} px high in an embed`);
+    if (fits === grows) faults.push(fits ? "it fits an embed, but is listed as growing" : `it is ${svg.clientHeight} px high in an embed`);
     faults.push(...inspect(svg, "in an embed"), ...cards.filter((c) => !picture.boxOf(c.id)).map((c) => `an embed lacks ${c.id}`));
     places.add(JSON.stringify(cards.map((c) => picture.boxOf(c.id))));
     svg.remove();
@@ -107,7 +107,7 @@ function faultsInEmbed(decl: Scene["decl"], frames: readonly Scene["frame"][], s
 }
 
 /** What keeps a sandbox's stage from fitting a laptop's window, or an embed. */
-async function fit(text: string, scrollsInEmbed: boolean): Promise<string[]> {
+async function fit(text: string, growsInEmbed: boolean): Promise<string[]> {
   const session = new Session(engines, "", () => undefined, (e) => { throw e; });
   await session.open(text);
   await session.reachScriptEnd();
@@ -121,7 +121,7 @@ async function fit(text: string, scrollsInEmbed: boolean): Promise<string[]> {
   new Picture(svg).render({ width, height, maxHeight: height, decl, frame, t: frame.t, flying: [], changed: new Set(), still: true });
   const faults = [...inspect(svg, "at the start"), ...(svg.clientHeight > height ? [`the stage is ${svg.clientHeight} px high, and has room for ${height}`] : [])];
   svg.remove();
-  return [...faults, ...faultsInEmbed(decl, [frame, later], scrollsInEmbed)];
+  return [...faults, ...faultsInEmbed(decl, [frame, later], growsInEmbed)];
 }
 
 void Promise.all(["400 12px 'QL Sans'", "650 12px 'QL Sans'"].map((f) => document.fonts.load(f))).then(() => {

@@ -26,8 +26,8 @@ var (
 // someFrames is the number of frames that are checked in each scenario without -every.
 const someFrames = 6
 
-// scrollsInEmbed lists the sandboxes whose stage does not fit a 640 px embed.
-var scrollsInEmbed = map[string]bool{
+// growsInEmbed lists the sandboxes whose stage makes a 640 px embed grow.
+var growsInEmbed = map[string]bool{
 	"transactions": true, // its consoles take most of the room
 }
 
@@ -98,7 +98,7 @@ func TestNoWordCoversANodeOrAWordInTheFramesOfAnyScenario(t *testing.T) {
 	}
 	for _, p := range known {
 		if p.Sandbox != nil {
-			check("a laptop and an embed fit the sandbox of "+p.Name, "fit", p.Sandbox.Scenario, scrollsInEmbed[p.Name])
+			check("a laptop and an embed fit the sandbox of "+p.Name, "fit", p.Sandbox.Scenario, growsInEmbed[p.Name])
 		}
 	}
 }

@@ -16,9 +16,8 @@ interface Joining {
 }
 
 export function features(figure: Figure): Features {
-  const { whole, show = [] } = figure.options;
   const consoles = new ConsoleLoader(figure);
-  const explanation = new Explanation(figure, whole || show.includes("incidents") || show.includes("settings"));
+  const explanation = new Explanation(figure, figure.options.whole);
   /** A feature whose code loads only for the runs that need it. */
   const when = (needed: (opening: Opening) => unknown, load: () => Promise<Joining>): Feature => ({
     async prepare(opening) {

@@ -2,7 +2,7 @@
 // fallback, shown until the run is live or if it can't start. The scenario comes from a <pre slot="text"> child or a code block if there is
 // one, and is otherwise fetched from the site by name.
 //
-// Public attributes: scenario, sandbox="kafka", show="counters stage incidents settings code", at="381ms", seed="9", nodes="7",
+// Public attributes: scenario, sandbox="kafka", show="counters stage code", at="381ms", seed="9", nodes="7",
 // settings="acks=all", theme="light|dark", compact, run (the fragment of a moment link, or "address" to use the page's own),
 // clocks="lamport|vector" (the initial logical clocks, which the reader can change), and more="URL". A system adds those of
 // system/page-hooks.ts.

@@ -23,14 +23,17 @@ const checkedStrip = 32;
 /** The height of a row of consoles with its padding, in px. Must match console.css. */
 const consolesHeight = (): number => (innerHeight <= 800 ? 244 : 276);
 
-/** The heights of an embedded sandbox's stage, in px: the least with cards and with circles, the most above an end card and beside one. */
-export const embedStage = { least: 220, circles: 300, aboveCard: 390, besideCard: 500 };
+/** The heights of an embedded sandbox's stage, in px: the least with cards and with circles, and the aim in one column and in two. */
+export const embedStage = { least: 220, circles: 300, oneColumn: 390, twoColumns: 500 };
+
+/** The height of a compact figure's stage, in px. */
+export const compactStage = 224;
 
 /** The room for the full player's stage on a phone, in px. It is fixed, since the window's height changes with scrolling. */
 const phoneStage = 500;
 
 export function stageHeight(host: Host, view: View, core: CoreParts): number {
-  if (host.options.compact) return 224;
+  if (host.options.compact) return compactStage;
   if (view.decl.recording) return 200;
   // Consoles take the spare room, and so do a system's charts.
   if (view.frame.stage?.consoles) return 150;
@@ -63,7 +66,7 @@ function room(host: Host, core: CoreParts): number {
 /** The height into which the stage of an embed or of the full player must fit. A system's stage has its own layout. */
 export function maxStageHeight(host: Host, view: View, core: CoreParts): number | undefined {
   const mid = host.element.classList.contains("mid");
-  if (host.options.show) return view.narrow || mid ? embedStage.aboveCard : embedStage.besideCard;
+  if (host.options.show) return view.narrow || mid ? embedStage.oneColumn : embedStage.twoColumns;
   if (!view.whole || isSystem(view.session.module)) return undefined;
   if (host.surface.heightLeft) return host.surface.heightLeft;
   if (view.narrow) return phoneStage;

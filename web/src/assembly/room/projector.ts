@@ -1,21 +1,12 @@
 // The projector layout. The page is laid out for a fixed height and scaled up to fill the window, so that it can be read
 // from the back of the room.
 
-import type { Stage } from "../../base/bridge/schema";
-import { planFor } from "../../drawing/draw/cluster";
-import { staged } from "../../drawing/picture/renderers";
 import type { Figure } from "../../figure/figure";
-import type { View } from "../../model/view/view";
+import { StageScale } from "../../figure/stage-scale";
 import { Owners } from "./owners";
 
 /** Layout height in px. The smallest text is 11 px, or 1/40 of it. */
 const layoutHeight = 440;
-/** A cluster drawing may be squeezed to this fraction of its natural height. */
-const minSqueeze = 0.85;
-/** The scales to try for a stage, from 1 down to about 0.2. */
-const stageScales = Array.from({ length: 54 }, (_, i) => 0.97 ** i);
-/** Below this width in px, clusters use the phone layout. */
-const narrowWidth = 520;
 /** Space-time diagram sizes in px: the height outside its lanes, and the minimum and maximum lane height. */
 const lanes = { padding: 56, min: 18, max: 64 };
 
@@ -29,12 +20,12 @@ export class Projector {
   readonly #sizes = new ResizeObserver((all) => {
     for (const { target } of all) this.#heights.set(target, target.clientHeight);
     this.#sizeLanes(this.#laneCount);
+    // A revealed answer takes room from the stage. On a busy page, the next render may be long in coming.
+    this.#figure?.surface.redraw();
     this.#figure?.redraw();
   });
   #laneCount = 1;
   #figure: Figure | undefined;
-  #fitted = { key: "", scale: 1 };
-  #shape: { stage?: Stage; key: string } = { key: "" };
   #narration = "";
 
   /** changed is called when the window is resized or the projector layout turns on or off. */
@@ -88,28 +79,8 @@ export class Projector {
       this.#owners.draw(this.names(), plan, width, taken);
     };
     drawing.onStage = (view) => this.#owners.drawOnStage(this.names(), view);
-    surface.fit = (view, width) => {
-      const height = this.#heights.get(stage) ?? 0;
-      const fitted = this.width > 0 && height > 0, scale = fitted ? this.#scaleFor(view, width, height) : 1;
-      svg.style.transform = scale < 1 ? `scale(${scale})` : "";
-      return fitted ? [width / scale, height / scale] : undefined;
-    };
-  }
-
-  /** Returns the scale at which the cluster fits its container. For circles it is usually 1. */
-  #scaleFor({ decl, frame, t }: View, width: number, height: number): number {
-    const { stage } = frame, staging = staged();
-    if (stage && staging && stage !== this.#shape.stage) this.#shape = { stage, key: `${stage.legend?.length} ${staging.shapeKey(stage)}` };
-    const key = `${width} ${height} ${decl.name} ${frame.nodes.length} ${stage ? this.#shape.key : ""}`;
-    if (key === this.#fitted.key) return this.#fitted.scale;
-    const scene = { decl, frame, t, flying: [], changed: new Set<string>() };
-    const heightAt = (wide: number, wanted?: number): number => planFor({ ...scene, width: wide, height: wanted }, wide < narrowWidth).height;
-    // A ring layout can be squeezed a little; other layouts report the height they need.
-    const scale = stage && staging
-      ? stageScales.find((p) => staging.planStage({ ...scene, width: width / p, height: height / p }, stage).height <= height / p + 1) ?? Math.min(...stageScales)
-      : [1, 0.92, 0.84, 0.76, 0.68, 0.6].find((p) => heightAt(width / p, height / p) <= height / p + 1 && heightAt(width / p) * minSqueeze <= height / p) ?? 0.5;
-    this.#fitted = { key, scale };
-    return scale;
+    const scale = new StageScale(svg, false);
+    surface.fit = (view, width) => scale.fit(view, width, this.width > 0 ? (this.#heights.get(stage) ?? 0) : 0);
   }
 
   close(): void {

@@ -15,7 +15,11 @@ export const rate = (n: number): string => `${number(n)} req/s`;
 export const lost = (hidden: number, log = ""): string => `${hidden ? `+${number(hidden)} ` : ""}lost${log && ` from ${log}`}`;
 export const endsAt = (index: number): string => `‹ ends at ${index}`;
 export const inLog = (name: string): string => `in ${name}`;
-export const message = (kind: string, argument: string, state: string): string => [argument.startsWith(kind) ? argument : `${kind} ${argument}`.trim(), state].filter(Boolean).join(", ");
+export function message(kind: string, argument: string, state: string): string {
+  const name = argument.startsWith(kind) ? argument : `${kind} ${argument}`.trim();
+  if (!state) return name;
+  return /[?!.]$/.test(name) ? `${name} (${state})` : `${name}, ${state}`;
+}
 export const entries = (n: number): string => (n === 1 ? "1 entry" : `${number(n)} entries`);
 export const cutOff = (ids: readonly string[]): string => `cut off: ${ids.length > 5 ? `${number(ids.length)} nodes` : ids.join(", ")}`;
 export const onNode = (id: string): string => `on ${id}`;

@@ -58,7 +58,9 @@ export class Traffic {
       const length = sum(legs.map((l) => l.length)), inset = Math.min(8, length / 3);
       const [onPath, d] = along(legs, Math.max(inset, inset + (length - 2 * inset) * clamp(flying.progress, 0, 1) - nth * queueStep));
       const chosen = flying.chosen, focused = scene.focus?.kind === "message" && scene.focus.id === flying.id, inCircle = boxes.get(flying.from)?.large;
-      const pill = flying.state === "flying" && flying.intent !== "beat" && !inCircle ? pills?.draw(flying, legs, chosen || focused) : undefined;
+      // A link's label may already say what travels on it, or what becomes of that.
+      const label = rows && !chosen && !focused && wiring.wireOf(flying.from, flying.to)?.label, said = label && (label === flying.kind || flying.state === "lost");
+      const pill = !said && flying.state === "flying" && flying.intent !== "beat" && !inCircle ? pills?.draw(flying, legs, chosen || focused) : undefined;
       // In a circle, each direction has its own side of the link.
       const aside = inCircle ? 6 : 0, p = onLeg(onPath, d), [leg, at] = pill ?? [onPath, { x: p.x - onPath.uy * aside, y: p.y + onPath.ux * aside }];
       if (flying.state === "flying" && !flying.chosen && wiring.isDot(flying.from) && wiring.isDot(flying.to)) {
@@ -68,7 +70,7 @@ export class Traffic {
       (flying.intent === "no" ? this.#refusals : this.#marks).take(flying.id).draw({ flying, spot: { ...at, ux: leg.ux, uy: leg.uy, behind: inCircle ? d : 0, ahead: 0 }, tinted, chosen: chosen && !pill, focused: focused && !pill });
       this.spots.set(flying.id, at);
       ways.add(legs);
-      if (pill) continue;
+      if (pill || said) continue;
       if (chosen || focused || (flying.state !== "flying" && !nth)) named.unshift([flying, leg, at]);
       else if (flying.intent !== "beat" && !nth && !(inCircle && named.some(([other]) => other.kind === flying.kind && other.arg === flying.arg))) named.push([flying, leg, at]);
     }

@@ -30,8 +30,8 @@ interface Host extends RepairHost {
 interface Places {
   readonly side: HTMLElement;
   readonly scene: HTMLElement;
-  /** In an embedded figure, the element that the scene scrolls in. The card then stays in side, and never scrolls the page. */
-  readonly viewport?: HTMLElement;
+  /** In an embedded figure, the card stays in side, and never scrolls the page. */
+  readonly embedded?: boolean;
   /** A sandbox adds its advice to the fix, and makes the fix in a pasted configuration too. */
   readonly fixer?: { readonly advice: HTMLElement; rerun(fix: string): void } | undefined;
 }
@@ -43,11 +43,6 @@ const maxShortcutLength = 32;
 
 const button = (style: string, click: () => void, ...content: (Node | string)[]): HTMLElement =>
   h("button", { type: "button", class: `ql-b ${style}`, click }, ...content);
-
-/** Scrolls an element to the middle of a viewport. Unlike scrollIntoView, it leaves the page where it is. */
-function centerIn(viewport: Element, element: Element): void {
-  viewport.scrollTop += element.getBoundingClientRect().top - viewport.getBoundingClientRect().top - viewport.clientHeight / 2;
-}
 
 export class EndCard implements Part {
   readonly #answer = h("div", { class: "answer", tabindex: -1 });
@@ -86,11 +81,11 @@ export class EndCard implements Part {
   }
 
   update(view: View): void {
-    const { element, places: { side, scene, viewport } } = this, { card } = view, justEnded = card && this.#view?.playing;
+    const { element, places: { side, scene, embedded } } = this, { card } = view, justEnded = card && this.#view?.playing;
     this.#view = view;
     // Every part draws in the frame in which playback stops. Together with the card, that would be a long task on a phone.
     if (justEnded) return this.host.redraw();
-    const oneColumn = !viewport && (view.narrow || this.host.element.classList.contains("mid")), replaces = this.sandbox && !oneColumn && !view.decl.recording;
+    const oneColumn = !embedded && (view.narrow || this.host.element.classList.contains("mid")), replaces = this.sandbox && !oneColumn && !view.decl.recording;
     if (oneColumn === (element.parentElement === side)) {
       if (oneColumn) scene.after(element);
       else side.prepend(element);
@@ -183,14 +178,14 @@ export class EndCard implements Part {
   }
 
   #go(step: number): void {
-    const outcome = this.#view?.card?.outcome, { scene, viewport } = this.places;
+    const outcome = this.#view?.card?.outcome, { scene, embedded } = this.places;
     if (outcome) this.explanation.go(outcome, step);
+    if (embedded) return;
     // The pin is drawn in the next frame. A tall stage may have it out of view.
     requestAnimationFrame(() => requestAnimationFrame(() => {
       const pin = scene.querySelector(".callout.is-lit");
       const diagram = this.host.element.querySelector(".cited .st");
-      if (!viewport) (diagram ?? pin ?? scene).scrollIntoView({ block: "nearest" });
-      else if (pin) centerIn(viewport, pin);
+      (diagram ?? pin ?? scene).scrollIntoView({ block: "nearest" });
     }));
   }
 
@@ -212,7 +207,7 @@ export class EndCard implements Part {
 
   /** A sandbox on a phone has everything for watching a run on its first screen. */
   #showStage(): void {
-    if (this.places.viewport) return;
+    if (this.places.embedded) return;
     if (this.sandbox && this.#view?.narrow) scrollTo(0, 0);
     else this.places.scene.scrollIntoView({ block: "nearest" });
   }

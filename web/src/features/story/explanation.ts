@@ -19,7 +19,7 @@ export class Explanation implements Feature {
   #closed = false;
 
   /** listsSteps: the card shows all its steps at once, so they are pinned on the stage from the start. */
-  constructor(private readonly host: Host, private readonly listsSteps: boolean) {}
+  constructor(private readonly host: Host, public listsSteps: boolean) {}
 
   /** Adds the card and its pins to a view. */
   extend(view: View): View {
