@@ -65,15 +65,28 @@ func warmUp(script *scenario.Script, events sim.EventID) (*sim.World, error) {
 	return rec.Head(), nil
 }
 
+// checkStatedRange fails unless the error for nodes=n has other settings to try, or a range without n whose least count works.
+func checkStatedRange(t *testing.T, script *scenario.Script, n int, text string) {
+	t.Helper()
+	if strings.Contains(text, "its settings include") {
+		return
+	}
+	var least, most int
+	_, stated, _ := strings.Cut(text, ": expected ")
+	if _, err := fmt.Sscanf(stated, "%d to %d", &least, &most); err != nil || least <= n && n <= most {
+		t.Errorf("nodes=%d: the error does not say what is allowed: %s", n, text)
+	} else if _, err := script.Override(fmt.Sprint("nodes=", least)); err != nil {
+		t.Errorf("nodes=%d: %s, but that fails too: %v", n, text, err)
+	}
+}
+
 func TestEverySandboxTakesANumberOfNodesOrSaysWhatIsAllowed(t *testing.T) {
 	eachSandbox(t, func(t *testing.T, script *scenario.Script) {
 		p := script.Cluster.Protocol
 		for _, n := range []int{0, 1, 2, 3, 4, 5, 7, 9, 100_000} {
 			changed, err := script.Override(fmt.Sprint("nodes=", n))
 			if err != nil {
-				if text := err.Error(); !strings.Contains(text, ": expected ") && !strings.Contains(text, "its settings include") {
-					t.Errorf("nodes=%d: the error does not say what is allowed: %v", n, err)
-				}
+				checkStatedRange(t, script, n, err.Error())
 				continue
 			}
 			w, err := warmUp(changed, 1000)
@@ -113,8 +126,10 @@ func TestOverride(t *testing.T) {
 		{kafka, `acks="all`, "closing quote"},
 		{"cluster twophase\n", "Vote-Timeout=70ms", "votes=70ms"},
 		{Protocol("twophase").Sandbox.Scenario, "nodes=3", "bob:100\nload c1 transfer from=n2.alice to=n3.bob amount"},
-		{Protocol("twophase").Sandbox.Scenario, "nodes=2", "enough nodes to include n3,"},
-		{Protocol("s3").Sandbox.Scenario, "nodes=5", "enough nodes to include d9,"},
+		{Protocol("twophase").Sandbox.Scenario, "nodes=2", "expected 3 to "},
+		{Protocol("s3").Sandbox.Scenario, "nodes=5", "expected 9 to "},
+		{Protocol("s3").Sandbox.Scenario, "seed=2 nodes=0", "expected 9 to "},
+		{kafka, "partitions=101", "the range is 1 to 100"},
 		{Protocol("stack").Sandbox.Scenario, "nodes=5", " app=5 "},
 		{Protocol("tcommit").Sandbox.Scenario, "nodes=5", "its settings include managers="},
 		{Protocol("mutex").Sandbox.Scenario, "nodes=2", "load n1,n2 acquire"},

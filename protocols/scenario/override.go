@@ -22,6 +22,14 @@ func (s *Script) Override(settings string) (*Script, error) {
 	if err != nil {
 		return nil, unplaced(err)
 	}
+	changed, err := s.override(words)
+	if err != nil {
+		return nil, s.explainRange(words, err)
+	}
+	return changed, nil
+}
+
+func (s *Script) override(words []engine.Word) (*Script, error) {
 	other := *s
 	// Resets come first, so that "nodes=5 broker=" keeps the new count.
 	for _, w := range words {
@@ -29,9 +37,9 @@ func (s *Script) Override(settings string) (*Script, error) {
 			other.Cluster.reset(w.Key)
 		}
 	}
-	for _, w := range slices.DeleteFunc(words, isReset) {
+	for _, w := range slices.DeleteFunc(slices.Clone(words), isReset) {
 		if err := other.Cluster.merge([]engine.Word{w}); err != nil {
-			return nil, unplaced(s.Cluster.explainCount(w, err))
+			return nil, unplaced(s.Cluster.explainBounds(w, s.Cluster.explainCount(w, err)))
 		}
 	}
 	changed, err := Parse(other.String(), s.Cluster.lookup)
