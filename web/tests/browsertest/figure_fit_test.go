@@ -115,6 +115,11 @@ func TestAFigureThatIsTooHighForAPhoneScrollsToWhatChanges(t *testing.T) {
 	p.until("the row that the run has written is in view", `frontPane().scrollTop > 0 && shows(row())`)
 	p.run(`frontPane().scrollTop = 0; pinned(one).figure.redraw()`)
 	p.must("the reader's own scrolling stays", `frontPane().scrollTop === 0`)
+
+	p.beginFigure("by-hand")
+	p.run(`frontPane().scrollTop = 0; window.before = led(one).event; $in(one, '.console .main')[0].click()`)
+	p.until("the statement has run", `led(one).event > before && !led(one).playing`)
+	p.must("a console stays where it is used", `frontPane().scrollTop === 0`)
 }
 
 // beginFigure scrolls to a figure, waits until it is live, and names it window.one.

@@ -31,10 +31,17 @@ export class PaneScroller {
   #moment = "";
   #timer: ReturnType<typeof setTimeout> | undefined;
   #view: View | undefined;
+  /** Whether the reader has used a console since they last scrolled the page. It must then stay under their fingers. */
+  #inConsole = false;
 
   constructor(private readonly pane: HTMLElement) {
     this.#textsAtRest = textsIn(pane);
     pane.addEventListener("scroll", () => this.#fadeEdges(), { passive: true });
+    // Safari doesn't focus a button that is tapped.
+    for (const type of ["click", "keydown"]) {
+      pane.addEventListener(type, ({ target }) => (this.#inConsole = target instanceof Element && target.closest(".console") !== null), true);
+    }
+    addEventListener("scroll", () => (this.#inConsole = false), { passive: true });
   }
 
   update(view: View): void {
@@ -54,8 +61,7 @@ export class PaneScroller {
     this.#moment = moment;
     const texts = textsIn(this.pane), changed = [...texts].filter(([key]) => !this.#textsAtRest.has(key)).map(([, element]) => element);
     if (!view.playing) this.#textsAtRest = texts;
-    // A console stays under the fingers of a reader who works in it.
-    if (!this.pane.querySelector(".console:focus-within")) this.#scrollTo(changed, view);
+    if (!this.#inConsole) this.#scrollTo(changed, view);
   }
 
   #scrollTo(changed: readonly Element[], { run, k, calm }: View): void {
