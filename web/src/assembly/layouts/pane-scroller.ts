@@ -1,5 +1,5 @@
-// Scrolls a view that is higher than its pane to what has just happened in it. It compares the view's text with that of the last
-// moment at rest, so it needs to know no renderer. Only figures that have such a view load this.
+// Scrolls a view that is higher than its pane to what the step being read names, and to what has changed. It compares the view's
+// text with that of the last moment at rest, so it needs to know no renderer. Only figures that have such a view load this.
 
 import { bestOffset } from "../../figure/reveal";
 import type { View } from "../../model/view/view";
@@ -8,8 +8,8 @@ import type { View } from "../../model/view/view";
 const delayMs = { resting: 150, playing: 900 };
 /** The height of the fading edge that shows that a view goes on, in px. */
 const fadeHeight = 18;
-/** How much it matters to see a changed text, the card or console that has it, and the card of the latest event's node. */
-const weights = { text: 1, box: 2, actor: 3 };
+/** How much it matters to see all the cards that the step names, all changed texts outside consoles, and all changed boxes. */
+const weights = { named: 3, texts: 2, boxes: 1 };
 
 const boxOf = (e: Element): Element | null => e.closest("[data-card], .console");
 
@@ -23,6 +23,16 @@ function textsIn(pane: Element): Map<string, Element> {
     texts.set(`${box?.getAttribute("data-card") ?? box?.getAttribute("aria-label")} ${textContent}`, element);
   }
   return texts;
+}
+
+/** The cards whose ID or title is in the step that the page has marked as current. */
+function namedCards(pane: Element): Element[] {
+  const { host } = pane.getRootNode() as Partial<ShadowRoot>;
+  const step = host?.closest("ql-spread")?.querySelector("[data-step]:has([aria-current])");
+  const words = (text?: string | null): string => ` ${text?.toLowerCase().match(/[\p{L}\d]+/gu)?.join(" ")} `;
+  const said = words(step?.textContent);
+  const isNamed = (card: Element): boolean => [card.getAttribute("data-card"), card.querySelector("text")?.textContent].some((name) => name && said.includes(words(name)));
+  return step ? [...pane.querySelectorAll("[data-card]")].filter(isNamed) : [];
 }
 
 export class PaneScroller {
@@ -64,17 +74,16 @@ export class PaneScroller {
     if (!this.#inConsole) this.#scrollTo(changed, view);
   }
 
-  #scrollTo(changed: readonly Element[], { run, k, calm }: View): void {
+  #scrollTo(changed: readonly Element[], { calm }: View): void {
     const { pane } = this, { scrollTop, scrollHeight, clientHeight } = pane, origin = pane.getBoundingClientRect().top - scrollTop;
-    const actor = changed.length > 0 ? run.event(k)?.n : undefined;
-    const bands = (elements: readonly (Element | null)[], weight: number) => [...new Set(elements)].flatMap((element) => {
-      const rect = element?.getBoundingClientRect();
-      return rect?.height ? [{ top: rect.top - origin - fadeHeight, bottom: rect.bottom - origin + fadeHeight, weight }] : [];
-    });
+    const bands = (elements: readonly (Element | null)[], weight: number) => [...new Set(elements)]
+      .flatMap((element) => element?.getBoundingClientRect() ?? [])
+      .filter(({ height }) => height > 0)
+      .map(({ top, bottom }, _, all) => ({ top: top - origin - fadeHeight, bottom: bottom - origin + fadeHeight, weight: weight / all.length }));
     const all = [
-      ...bands(changed, weights.text),
-      ...bands(changed.map(boxOf), weights.box),
-      ...bands([...pane.querySelectorAll("[data-card]")].filter((card) => card.getAttribute("data-card") === actor), weights.actor),
+      ...bands(namedCards(pane), weights.named),
+      ...bands(changed.filter((text) => !text.closest(".console")), weights.texts),
+      ...bands(changed.map(boxOf), weights.boxes),
     ];
     pane.scrollTo({ top: bestOffset(all, clientHeight, scrollHeight - clientHeight, scrollTop), behavior: calm ? "instant" : "smooth" });
   }
