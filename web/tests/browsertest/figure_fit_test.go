@@ -107,7 +107,7 @@ func TestAFigureThatIsTooHighForAPhoneScrollsToWhatChanges(t *testing.T) {
 	p := open(t, "/lessons/isolation-levels", readingPhones[0])
 	p.run(lessonHelpers + testkit.StepHelpers + fitHelpers + `
 		window.shows = e => (r => r.top >= 0 && r.bottom <= frontPane().getBoundingClientRect().bottom)(e.getBoundingClientRect());
-		window.row = () => $in(one, '.cluster text').find(t => t.textContent === '↳')`)
+		window.row = () => $in(one, '.cluster text').findLast(t => t.textContent === 'f')`)
 	p.beginFigure("doctors")
 	p.must("it begins with the consoles", `shows($in(one, '.console')[1]) && frontPane().scrollHeight > 1.5 * frontPane().clientHeight`)
 	p.must("the narration makes room", `$in(one, '.told')[0].offsetHeight === 0`)
