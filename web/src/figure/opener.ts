@@ -155,6 +155,7 @@ export class Opener {
     try {
       const { branch } = old.session, { t } = old;
       const opened = await openScenario(this.#loader, await this.#module(text), text, async (session) => {
+        if (branch !== session.branch) await session.reachScriptEnd();
         if (session.branches.some((b) => b.name === branch) && branch !== session.branch) await session.switchTo(branch);
         await session.reach(t);
         const player = this.playerOf(session);

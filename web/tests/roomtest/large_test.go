@@ -3,6 +3,7 @@ package roomtest
 import (
 	"encoding/json"
 	"reflect"
+	"strings"
 	"testing"
 
 	"quorumlab/web/tests/internal/testkit"
@@ -31,6 +32,12 @@ func TestASlowEngineDoesNotResendABurstOverAndOver(t *testing.T) {
 	}
 	if sent < 3000 || sent > 4*3000 {
 		t.Errorf("a burst of 3,000 events took %d to send", sent)
+	}
+}
+
+func TestASessionSwitchesToABranchOfALongScript(t *testing.T) {
+	if got := strings.TrimSpace(string(testkit.Node(t, "late-branch.ts"))); got != "crash" {
+		t.Errorf("the session is on %q, want crash", got)
 	}
 }
 

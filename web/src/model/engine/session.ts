@@ -235,7 +235,9 @@ export class Session {
     return this.#switchRun(`branch ${this.id} ${k} ${name}`);
   }
 
-  switchTo(name: string): Promise<number> {
+  /** A long script's branches exist only once it has run. */
+  async switchTo(name: string): Promise<number> {
+    await this.reachScriptEnd();
     return this.#switchRun(`switch ${this.id} ${name}`);
   }
 
