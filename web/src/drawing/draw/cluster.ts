@@ -18,6 +18,9 @@ import type { Ref, Scene } from "../../model/view/scene";
 import { Keyed, make, set, show, size } from "./svg";
 import { WordsMark } from "./words";
 
+/** A node with a longer name shows its ID. */
+const longestNameInNode = 6;
+
 const NARROW = 520;
 /** Half of 44: what a finger can meet. */
 const REACH = 22;
@@ -184,8 +187,9 @@ export class ClusterView {
       const words = this.words.take(node.id);
       words.draw({ decl, node, place, spot, shape, tone, narrow });
       this.taken.push(around(place.x, place.y, place.r + 9), words.box);
+      const name = scene.frame.names?.[node.id], fits = name !== undefined && name.length <= longestNameInNode;
       this.nodes.take(node.id).draw({
-        place, node, shape, tone, t: scene.t,
+        place, node: fits ? { ...node, id: name } : node, shape, tone, t: scene.t,
         chosen: isNode(scene.chosen, node.id), focused: isNode(scene.focus, node.id), changed: scene.changed.has(node.id),
       });
     }
