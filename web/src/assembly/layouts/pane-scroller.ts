@@ -91,8 +91,7 @@ export class PaneScroller {
   /** A phone shows no scroll bar. */
   #fadeEdges(): void {
     const { scrollTop, scrollHeight, clientHeight, style } = this.pane;
-    const above = Math.min(fadeHeight, scrollTop), below = Math.min(fadeHeight, scrollHeight - clientHeight - scrollTop);
-    const mask = `linear-gradient(transparent, black ${above}px calc(100% - ${below}px), transparent)`;
-    style.maskImage = scrollHeight > clientHeight ? mask : "";
+    style.setProperty("--above", `${Math.min(fadeHeight, scrollTop)}px`);
+    style.setProperty("--below", `${Math.min(fadeHeight, scrollHeight - clientHeight - scrollTop)}px`);
   }
 }
