@@ -24,11 +24,11 @@ type Finder struct {
 type Page struct {
 	Path, Name, Says string
 	Asked            []string // questions that it answers
+	Text             string   // searched, but not shown
 
 	// For a page or section of the manual:
 	Label      string // what a result calls it
 	OtherNames string // count as its name in a search, but are not shown
-	Text       string // searched, but not shown
 }
 
 // Found is one search result. One of Lesson, Protocol, Run, Page and Coming is set.
@@ -105,7 +105,7 @@ func NewFinder(path []Lesson, c *Catalog, pages []Page) *Finder {
 func (f *Finder) WithQuestions(questions []Page) *Finder {
 	for i := range questions {
 		q := &questions[i]
-		f.add(sitesearch.Question, Found{Path: q.Path, Page: q}, finder.Thing{Names: q.Name, Asked: q.Asked, Worth: pageWorth})
+		f.add(sitesearch.Question, Found{Path: q.Path, Page: q}, finder.Thing{Names: q.Name, Asked: q.Asked, Text: q.Text, Worth: pageWorth})
 	}
 	f.index = sync.OnceValue(func() *sitesearch.Index { return sitesearch.New(f.corpus) })
 	return f

@@ -34,11 +34,15 @@ func (s *Server) relatedTo(p catalog.Protocol) pages.Related {
 		Questions: related.Questions(s.allQuestions(), p.Name, lessons)}
 }
 
-// newFinder indexes the site. An interview question is found by its text, and by the IDs of its lessons.
+// newFinder indexes the site. An interview question is found by its title, by the IDs of its lessons, and by a phrase in its answers.
 func (s *Server) newFinder(path []catalog.Lesson, c *catalog.Catalog) *catalog.Finder {
 	var questions []catalog.Page
 	for _, q := range s.allQuestions() {
 		page := catalog.Page{Path: "/interview/" + q.ID, Name: q.Head.Asked.Source, Says: s.words.Interview.Title + " · " + q.Head.Topic.Source}
+		page.Text = lesson.Plain(q.Head.Answer.Source)
+		for _, next := range q.Head.Next {
+			page.Text += "\n" + lesson.Plain(next.Ask.Source) + "\n" + lesson.Plain(next.Answer.Source)
+		}
 		for _, l := range q.Head.Lessons {
 			page.Asked = append(page.Asked, l.Source)
 		}

@@ -4,6 +4,7 @@ import (
 	"html"
 	"net/url"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -129,6 +130,36 @@ func TestEachQueryGetsTheExpectedFirstResult(t *testing.T) {
 		_, body := get(t, site+"/find?q="+url.QueryEscape(row[0]))
 		if got := firstAnswer.FindSubmatch(body); got == nil || string(got[1]) != row[1] || strings.Contains(string(body), "No lesson covers") {
 			t.Errorf("%q: got %q, want %s", row[0], got, row[1])
+		}
+	}
+}
+
+// phrases lists queries, each with results that it must have. Most of them use the phrase only in their body.
+const phrases = `
+	exactly once           /lessons/message-queue /lessons/calls-and-timeouts /interview/ft-3
+	exactly-once           /lessons/message-queue /lessons/calls-and-timeouts /interview/ft-3
+	What is exactly once?  /lessons/message-queue /lessons/calls-and-timeouts /interview/ft-3
+	at least once          /lessons/message-queue /lessons/gfs /interview/ft-3
+	at most once           /lessons/calls-and-timeouts
+	read your writes       /lessons/leader-follower
+	two phase commit       /lessons/two-phase-commit
+	card processor         /interview/ft-3
+`
+
+func TestAPhraseFindsThePagesThatUseIt(t *testing.T) {
+	site := sharedSite(t)
+	link := regexp.MustCompile(`<li><a href="([^"]*)"`)
+	for _, row := range columns(phrases) {
+		_, body := get(t, site+"/find?q="+url.QueryEscape(row[0]))
+		_, answers, _ := strings.Cut(string(body), `<div id="answers"`)
+		var got []string
+		for _, m := range link.FindAllStringSubmatch(answers, -1) {
+			got = append(got, m[1])
+		}
+		for want := range strings.FieldsSeq(row[1]) {
+			if !slices.Contains(got, want) {
+				t.Errorf("%q: got %v, want %s among them", row[0], got, want)
+			}
 		}
 	}
 }

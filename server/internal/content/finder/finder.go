@@ -3,7 +3,7 @@
 //
 // A query is reduced to word stems (words.go), each weighted by inverse document frequency. Synonyms (synonyms.go) and spelling
 // corrections (spelling.go) match with a lower weight. A document that lists a question similar to the query ranks above others with the
-// same words.
+// same words. Those that only use the query as a phrase in their body (phrases.go) come last.
 package finder
 
 import (
@@ -19,7 +19,7 @@ type Thing struct {
 	Names string   // its title and other names
 	Asked []string // questions that it answers
 	Says  string   // a summary of a few sentences
-	Text  string   // the body; it affects ranking, but is not enough for a match
+	Text  string   // the body; it affects ranking, but only a phrase in it is enough for a match
 	Worth float64  // a score multiplier; 1 is neutral
 }
 
@@ -59,6 +59,7 @@ type document struct {
 	counts map[string]float64 // the sum of field weights, by stem
 	names  map[string]bool    // the stems of its names
 	asked  []map[string]bool  // the stems of each question that it answers
+	text   string             // its summary and body, as [spelled] returns them
 }
 
 // New indexes things.
@@ -79,7 +80,7 @@ func New(things []Thing) *Index {
 }
 
 func (x *Index) add(t Thing) {
-	n := document{worth: t.Worth, counts: map[string]float64{}, names: x.stems(words(t.Names))}
+	n := document{worth: t.Worth, counts: map[string]float64{}, names: x.stems(words(t.Names)), text: spelled(t.Says + "\n" + t.Text)}
 	for _, q := range t.Asked {
 		n.asked = append(n.asked, x.stems(words(q)))
 	}
@@ -145,6 +146,7 @@ func (x *Index) Find(question string) Answer {
 			break
 		}
 	}
+	x.addPhraseMatches(&answer, phraseOf(question), terms)
 	return answer
 }
 

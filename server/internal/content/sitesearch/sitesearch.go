@@ -94,7 +94,7 @@ func New(c Corpus) *Index {
 		}
 	}
 	x.firstQuestion, x.firstManual, x.manual = len(main), len(main)+len(questions), finder.New(manual)
-	// Text alone never matches. This document only keeps these words from being corrected as misspellings, and corrects their own.
+	// Without Worth it never matches. This document only keeps these words from being corrected as misspellings, and corrects their own.
 	x.main, x.questions = finder.New(append(main, finder.Thing{Text: vocabulary()})), finder.New(questions)
 	return x
 }
