@@ -87,3 +87,13 @@ func Minutes(lessons []Lesson) int {
 	}
 	return sum
 }
+
+// Ordered returns the tracks that set their own order, and have a lesson on path.
+func Ordered(path []Lesson) (ways []Way) {
+	for _, w := range Ways {
+		if w.Lessons != nil && len(w.Along(path)) > 0 {
+			ways = append(ways, w)
+		}
+	}
+	return ways
+}

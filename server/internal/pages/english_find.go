@@ -97,9 +97,11 @@ func englishLessons() LessonsWords {
 
 // The words for following a learning track.
 const (
-	englishTrackPlace = ": lesson {n} of {all}."
-	englishTrackSkips = "You can skip the challenge and the written exercise."
-	englishTrackEnd   = "That was the last lesson of this path"
-	englishTrackWhole = "With the challenges and exercises: {time}."
-	englishTrackStart = "New to these topics? Start with"
+	englishTrackPlace  = ": lesson {n} of {all}."
+	englishTrackSkips  = "You can skip the challenge and the written exercise."
+	englishTrackEnd    = "That was the last lesson of this path"
+	englishTrackChosen = "You are on the path “{track}”."
+	englishTrackLeave  = "Leave it"
+	englishTrackWhole  = "With the challenges and exercises: {time}."
+	englishTrackStart  = "New to these topics? Start with"
 )

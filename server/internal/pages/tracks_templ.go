@@ -35,10 +35,10 @@ type trackStop struct {
 
 // trackStops lists the tracks that have this lesson and set their own order.
 func (m Lesson) trackStops() (stops []trackStop) {
-	for _, w := range catalog.Ways {
+	for _, w := range catalog.Ordered(m.Course) {
 		along := w.Along(m.Course)
 		i := slices.IndexFunc(along, func(l catalog.Lesson) bool { return l.ID == m.Lesson.ID })
-		if i >= 0 && w.Lessons != nil {
+		if i >= 0 {
 			stops = append(stops, trackStop{w.ID, along, i})
 		}
 	}

@@ -78,15 +78,22 @@ func TestTheNextLessonIsTheOneInProgressOrTheFirstUnfinished(t *testing.T) {
 func TestALessonLeadsOnAlongTheChosenTrack(t *testing.T) {
 	t.Parallel()
 	p := open(t, "/lessons", desktop)
-	for _, c := range []struct{ list, want string }{
-		{"/lessons?way=basics", "/lessons/leader-follower"},
-		{"/lessons", "/lessons/replicated-log"},
-	} {
-		p.do(chromedp.Navigate(site + c.list))
-		p.do(chromedp.Navigate(site + "/lessons/elections"))
-		const shown = `[...document.querySelectorAll('a.ql-next')].filter(a => a.checkVisibility()).map(a => a.pathname).join()`
-		if got := get[string](p, shown); got != c.want {
-			t.Errorf("after %s, Next leads to %q, want %q", c.list, got, c.want)
+	leads := func(from, want string) {
+		t.Helper()
+		p.do(chromedp.Navigate(site + from))
+		const shown = `[...document.querySelectorAll('a.ql-next, .ql-next a, .ql-uses .next a')].filter(a => a.checkVisibility()).map(a => a.pathname).join()`
+		if got := get[string](p, shown); got != want {
+			t.Errorf("on %s, Next leads to %q, want %q", from, got, want)
 		}
 	}
+	p.do(chromedp.Navigate(site + "/lessons?way=basics"))
+	p.run(`sessionStorage.clear()`) // as a restart of the browser does
+	leads("/", "/lessons/what-breaks")
+	leads("/lessons", "/lessons/what-breaks")
+	leads("/lessons/elections", "/lessons/leader-follower")
+
+	p.do(chromedp.Navigate(site + "/lessons"))
+	p.run(`addEventListener('click', e => e.preventDefault())`)
+	p.click(`document.querySelector('ql-track:not([hidden]) [data-leaves-track]')`)
+	leads("/lessons/elections", "/lessons/replicated-log")
 }

@@ -5,10 +5,12 @@
 // <ql-left-off lesson="elections" data-at=… data-anew=…> links to the last section read and to the saved answers. It is empty on a first
 // visit, and must come after the table of contents.
 // <ql-finished lessons="a b c" data-one=… data-other=…> shows how many of these lessons are done. It is empty if none is.
-// <ql-track chosen="basics"> remembers a learning track in this tab, or none if it is empty. <ql-track way="basics"> shows only on that track.
+// <ql-track chosen="basics"> remembers a learning track, until a link with data-leaves-track is followed. <ql-track way="basics"> shows
+// only on that track.
 
 /** The storage key that lesson pages write: an object that maps lesson IDs to progress. */
 const storageKey = "ql-progress";
+const trackKey = "ql-track";
 
 interface LessonProgress {
   seen?: unknown;
@@ -70,20 +72,27 @@ class LeftOff extends HTMLElement {
 
 class Track extends HTMLElement {
   connectedCallback(): void {
+    const chosen = this.getAttribute("chosen");
+    if (chosen) chooseTrack(chosen);
     this.draw();
   }
 
   draw(): void {
-    const key = "ql-track", chosen = this.getAttribute("chosen");
-    try {
-      if (chosen === null) this.hidden = sessionStorage.getItem(key) !== this.getAttribute("way");
-      else if (chosen) sessionStorage.setItem(key, chosen);
-      else sessionStorage.removeItem(key);
-    } catch {
-      // Without storage, lessons follow the course's order.
-    }
+    this.hidden = readObject(trackKey)["id"] !== this.getAttribute("way");
   }
 }
+
+function chooseTrack(id?: string): void {
+  try {
+    localStorage.setItem(trackKey, JSON.stringify({ id }));
+  } catch {
+    // Without storage, lessons follow the course's order.
+  }
+}
+
+addEventListener("click", ({ target }) => {
+  if (target instanceof Element && target.closest("[data-leaves-track]")) chooseTrack();
+});
 
 customElements.define("ql-track", Track);
 customElements.define("ql-progress", Progress);
@@ -94,10 +103,8 @@ function drawAll(): void {
   for (const e of document.querySelectorAll<Progress | Finished | Track>("ql-progress, ql-finished, ql-track")) e.draw();
 }
 
-// Redraw when another tab changes the progress, or when the page returns from the back/forward cache.
-addEventListener("storage", (e) => {
-  if (e.key === storageKey || e.key === null) drawAll();
-});
+// Redraw when another tab changes the progress or the track, or when the page returns from the back/forward cache.
+addEventListener("storage", drawAll);
 addEventListener("pageshow", (e) => {
   if (e.persisted) drawAll();
 });
