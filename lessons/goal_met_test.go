@@ -34,6 +34,28 @@ func TestAWonChallengeStaysWonWhenItsRunGoesOn(t *testing.T) {
 	}
 }
 
+func TestNoTwoGoalsOfAChallengeReadAlike(t *testing.T) {
+	for id, l := range withChallenges(t) {
+		for _, q := range l.Challenges() {
+			f, _ := l.Figure(q.Figure.Source)
+			c, _, err := challenge.ParseTried(q.Rules.Source+"\n----\n\n----\n"+f.Text, all.Protocol)
+			if err != nil {
+				t.Fatal(err)
+			}
+			seen := map[[2]string]bool{}
+			for i, goal := range c.Rules.Told(c.Start.Cluster.Protocol).Reach {
+				// A different amount doesn't tell two goals apart, but being the two ends of a range does.
+				subject, _, _ := strings.Cut(goal, ": ")
+				key := [2]string{subject, c.Rules.Goals[i].Expect.Op}
+				if seen[key] {
+					t.Errorf("%s/%s: two goals read %q", id, q.Name.Source, subject)
+				}
+				seen[key] = true
+			}
+		}
+	}
+}
+
 func solved(t *testing.T, l *lesson.Lesson, q *lesson.Challenge) (*challenge.Challenge, []sim.Placed) {
 	f, _ := l.Figure(q.Figure.Source)
 	c, _, err := challenge.ParseTried(q.Rules.Source+"\n----\n\n----\n"+f.Text, all.Protocol)

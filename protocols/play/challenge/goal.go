@@ -40,11 +40,36 @@ func describeGoal(p *engine.Protocol, e *scenario.Expect) string {
 	case e.Violated != "":
 		return invariantName(p, e) + " is violated"
 	case e.Lasting:
-		return capitalize(e.Goal.Told(false) + " for " + target(e))
+		return capitalize(subject(e.Goal) + " for " + target(e))
 	case e.Op != "" || e.Goal.Numeric:
-		return capitalize(e.Goal.Told(false) + ": " + target(e))
+		return capitalize(subject(e.Goal) + ": " + target(e))
 	}
 	return capitalize(e.Goal.Told(e.Not))
+}
+
+// subject says what a goal measures, with its window of time if it has one: "success rate for c1 before 10 s".
+func subject(g *sim.Goal) string {
+	var since, until string
+	words, _ := engine.Words(g.Text) // validated by sim.ParseGoal
+	for _, w := range words {
+		switch at, err := engine.ParseDuration(w.Value); {
+		case err != nil || at == 0:
+		case w.Key == "since":
+			since = seconds(at, false)
+		case w.Key == "until":
+			until = seconds(at, false)
+		}
+	}
+	says := g.Told(false)
+	switch {
+	case since != "" && until != "":
+		return says + " between " + since + " and " + until
+	case since != "":
+		return says + " after " + since
+	case until != "":
+		return says + " before " + until
+	}
+	return says
 }
 
 // target describes the value that a measure or a duration must have: "at least 5 s".
@@ -148,7 +173,7 @@ func holds(yes, over bool) string {
 
 // describeProgress describes a measure or a duration next to its target.
 func describeProgress(e *scenario.Expect, s goalState, over bool) string {
-	says, value := e.Goal.Told(false), formatValue(e, s.number, e.Op == "<=")
+	says, value := subject(e.Goal), formatValue(e, s.number, e.Op == "<=")
 	switch {
 	case e.Lasting:
 		says = "time for which " + says

@@ -121,3 +121,16 @@ func TestEveryKindOfGoalReportsItsProgressAndHowCloseItCame(t *testing.T) {
 		}
 	}
 }
+
+func TestAGoalNamesItsWindowOfTime(t *testing.T) {
+	c := of(t, "cluster rpc service=1 seed=1\nrun 1ms\n", `goal success c1 until=10000ms >= 99%
+goal success c1 since=20s >= 99%
+goal p99 since=500ms until=3s <= 1s
+budget crash=1
+judge
+`)
+	want := []string{"Success rate for c1 before 10 s: at least 99%", "Success rate for c1 after 20 s: at least 99%", "p99 latency between 500 ms and 3 s: at most 1 s"}
+	if got := c.Rules.Told(c.Start.Cluster.Protocol).Reach; !slices.Equal(got, want) {
+		t.Errorf("expected %q, got %q", want, got)
+	}
+}
