@@ -73,6 +73,6 @@ func englishLesson() LessonWords {
 		Before:          "← {lesson}",
 		After:           "{lesson} →",
 		OtherLanguages:  "Other languages:",
-		WithoutScript:   "The simulations need JavaScript, which is turned off. Each figure shows one moment of its run, its scenario and the recorded output.",
+		WithoutScript:   "The simulations and exercises need JavaScript, which is turned off or failed to load. Each figure shows one moment of its run, its scenario and the recorded output.",
 	}
 }

@@ -7,5 +7,6 @@ import "../pages/page/early-press";
 import "../pages/page/own-classes";
 import "../pages/page/theme";
 import "../pages/page/progress";
+import "../pages/page/unscripted";
 import "../pages/page/spread";
 import "../features/share/copy-button";

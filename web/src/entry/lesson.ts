@@ -72,6 +72,8 @@ function serveLesson(article: HTMLElement): void {
   if (article.querySelector("form[data-incidents]")) void import("../pages/lesson/incidents").then(({ serveIncidents }) => serveIncidents(article, record));
   if (article.querySelector("[data-experiment]")) void import("../pages/lesson/experiment").then(({ serveExperiments }) => serveExperiments(article, record));
   void import("../pages/lesson/deferred").then(({ serveLater }) => serveLater(article, record));
+  article.toggleAttribute("data-served", true);
 }
 
-for (const article of document.querySelectorAll<HTMLElement>("[data-lesson]")) serveLesson(article);
+// If the figures' script has failed, no prediction could be run. The lesson is then left as it is without scripts.
+if (customElements.get("quorum-lab")) for (const article of document.querySelectorAll<HTMLElement>("[data-lesson]")) serveLesson(article);

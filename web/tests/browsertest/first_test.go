@@ -61,7 +61,7 @@ func TestWithoutScriptsAFigureIsItsFirstFrameInPictureAndWords(t *testing.T) {
 		p.do(chromedp.Navigate(site + path))
 		p.must("one picture of the figure is in sight", `[...document.querySelector('quorum-lab').querySelectorAll('ql-first .cluster svg')].filter(s => s.checkVisibility() && s.getBoundingClientRect().height > 200).length === 1`)
 		p.must("its nodes are there in words", `/n1, /.test(document.querySelector('.ql-told-first, .at-pause ul').innerText)`)
-		p.must("that scripts are off is said", `[...document.querySelectorAll('noscript')].some(n => n.innerText.includes('JavaScript, which is turned off'))`)
+		p.must("that scripts are off is said", `[...document.querySelectorAll('noscript, .ql-unscripted')].some(n => n.checkVisibility() && n.innerText.includes('JavaScript, which is turned off'))`)
 		if path == "/" {
 			p.must("the story is there to read", `/pays Bob.*pays him again.*money is stuck/s.test(document.body.innerText)`)
 			continue

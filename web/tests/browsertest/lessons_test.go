@@ -2,7 +2,9 @@ package browsertest
 
 import (
 	"io/fs"
+	"net/http"
 	"path"
+	"regexp"
 	"testing"
 
 	"github.com/chromedp/cdproto/emulation"
@@ -40,6 +42,37 @@ func TestALessonIsWholeWithoutScripts(t *testing.T) {
 	for _, closed := range []string{"[data-ask] [data-answers]", ".ql-explain", ".ql-challenge [data-hint]", ".ql-challenge [data-rules]"} {
 		p.click(`document.querySelector(` + text(closed+" summary") + `)`)
 		seen(closed, closed+" > :not(summary)")
+	}
+}
+
+func TestALessonIsReadableWhenItsScriptsFailToLoad(t *testing.T) {
+	t.Parallel()
+	for name, missing := range map[string]string{"the lesson's": `/lesson-\w+\.js$`, "the figures'": `/quorum-lab-\w+\.js$`, "all": `\.js$`} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			isMissing := regexp.MustCompile(missing).MatchString
+			front := inFront(t, func(w http.ResponseWriter, r *http.Request, behind http.Handler) {
+				if isMissing(r.URL.Path) {
+					http.NotFound(w, r)
+					return
+				}
+				behind.ServeHTTP(w, r)
+			})
+			size := readingPhone
+			size.allow = "404|Refused to execute script|was preloaded using link preload but not used"
+			p := openAt(t, front+"/lessons/elections", size)
+			p.must("the page says so", `document.querySelector('.ql-unscripted').checkVisibility()`)
+			p.must("no figure covers the text", `[...document.querySelectorAll('ql-spread > figure')].every(f => getComputedStyle(f).position !== 'sticky')`)
+			p.run(`window.closedParts = [...document.querySelectorAll('.ql-explain, [data-answers]')]`)
+			p.must("each explanation and answer can be opened", `closedParts.length > 1 && closedParts.every(d => d.querySelector('summary').checkVisibility())`)
+			switch name {
+			case "the lesson's":
+				p.run(`lab.wake()`)
+				p.until("a figure can be played to its end", `lab.conductor && !lab.figure.player.gate`)
+			case "the figures'":
+				p.must("a figure is described", `document.querySelector('.ql-alt').checkVisibility()`)
+			}
+		})
 	}
 }
 

@@ -54,6 +54,8 @@ func serveInChunks(t *testing.T, path string, marks []string) string {
 		w.Header().Set("Content-Type", got.Header.Get("Content-Type"))
 		if r.URL.Path == path {
 			text = bytes.ReplaceAll(text, []byte(` type="module"`), []byte(` type="text/plain"`))
+			// A lesson would otherwise change to its layout for failed scripts.
+			text = bytes.ReplaceAll(text, []byte(` data-lesson=`), []byte(` data-served data-lesson=`))
 			for _, mark := range marks {
 				at := bytes.Index(text, []byte(mark))
 				if at < 0 {

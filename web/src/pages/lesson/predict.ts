@@ -142,8 +142,8 @@ export class Prediction {
     this.#show(true);
     this.#ask.status.textContent = say("running", { at: told(until) });
     revealFigure(lab);
-    const conductor = await alive(lab);
-    const there = await conductor.playUntil(until, { branch, from });
+    // A figure that has failed to load must not keep the explanation closed.
+    const there = lab.hasAttribute("data-failed") || (await (await alive(lab)).playUntil(until, { branch, from }));
     if (there) this.#arrived(until);
     // Whoever has gone elsewhere may run it again.
     else if (this.#stage === "running") this.#ask.status.textContent = "";
@@ -233,9 +233,8 @@ export class Prediction {
     if (!lab) return;
     lab.dispatchEvent(new CustomEvent("ql-lift"));
     handOver(lab, "returned");
-    const conductor = await alive(lab);
-    await conductor.show(at, { branch, why: true });
     revealFigure(lab);
+    await (await alive(lab)).show(at, { branch, why: true });
   }
 
   /** The buttons as the stage has them. */

@@ -50,6 +50,7 @@ class Spread extends HTMLElement {
   };
 
   #place(): void {
+    if (!this.closest("[data-scripted]")) return;
     const leastHeight = (width: number): number => this.#measured.get(width) ?? listedHeight(this.dataset["heights"] ?? "", width);
     const needs = { leastHeight, view: this.dataset["view"] ?? "", mustBeInline: this.#comparing };
     this.#placement = placeFigure(this.#window.width, this.#window.height, needs);
