@@ -12,6 +12,7 @@ import { make } from "../drawing/draw/svg";
 import { IndividualEvents, Sums } from "../model/engine/bulk-traffic";
 import { Rates } from "../model/engine/rates";
 import type { Session } from "../model/engine/session";
+import type { Player } from "../model/playback/player";
 import { Words } from "../base/words/bulk-traffic";
 import * as Say from "../base/words/bulk-traffic";
 import type { Cluster } from "./cluster";
@@ -31,6 +32,7 @@ interface Host extends Hands {
   readonly element: HTMLElement;
   /** window: the initial time window that the author asked for. view: the parts and panels of a lesson's figure. */
   readonly options: { readonly window?: number | undefined; readonly view?: readonly string[] | undefined };
+  readonly player: Player | undefined;
   redraw(): void;
 }
 
@@ -56,8 +58,6 @@ export class BulkTraffic implements Part {
   /** The last view for which totals were read. */
   #readView: View | undefined;
   #individual = true;
-  /** Whether the playhead is after every known event up to its time. */
-  #atLatestEvent = false;
 
   constructor(private readonly hands: Host, private readonly cluster: Cluster, private readonly spacetime: SpaceTime) {
     this.#redraw = () => hands.redraw();
@@ -96,9 +96,8 @@ export class BulkTraffic implements Part {
   }
 
   update(view: View): void {
-    const { session, run, t, decl } = view, some = decl.masses === true, staged = view.frame.stage !== undefined;
+    const { session, t, decl } = view, some = decl.masses === true, staged = view.frame.stage !== undefined;
     this.#view = view;
-    this.#atLatestEvent = run.countAt(t) === view.k;
     this.element.hidden = !some;
     this.#readTotals(view);
     const { frame } = this.#crowds.gather(view), { members, of } = this.#crowds, { surface } = this.cluster, hasTotals = this.#totals.calls.size > 0 || this.#totals.flows.size > 0;
@@ -136,14 +135,16 @@ export class BulkTraffic implements Part {
     const { session, run, from, to } = view;
     this.#readView = view;
     this.#totals.read(run);
-    this.#individual = !(this.#totals.calls.size || this.#totals.flows.size) || (run === session.run && this.#individualEvents.look(session, from, to, () => this.#onEventsLoaded()));
+    this.#individual = !(this.#totals.calls.size || this.#totals.flows.size) || (run === session.run && this.#individualEvents.look(session, from, to, (insert) => this.#onEventsLoaded(session, insert)));
   }
 
-  /** Called when individual events have replaced totals. Keeps the playhead after all events up to its time. */
-  #onEventsLoaded(): void {
-    const { hands } = this, view = this.#view;
-    if (view && this.#atLatestEvent && !view.playing && !view.authors && view.run.countAt(view.t) > view.k) hands.seek(view.t);
-    else hands.redraw();
+  /** Individual events are earlier than their placeholders, so a playhead that was after all events up to its time has to catch up. */
+  #onEventsLoaded(session: Session, insert: () => void): void {
+    const { player } = this.hands, { run } = session;
+    const catchesUp = player?.session === session && !session.shared && !player.stepped && player.k >= run.countAt(player.t);
+    insert();
+    if (catchesUp) player.k = Math.max(player.k, Math.min(run.countAt(player.t), player.last));
+    this.hands.redraw();
   }
 
   /** The boxes occupied by nodes and their labels. */

@@ -154,7 +154,10 @@ export class Figure implements Hands, ExecutorHost {
     return this.current.executor;
   }
 
-  /** Tells the page that the reader is moving or changing the run, and returns the executor for that. */
+  /**
+   * Tells the page that the reader is moving or changing the run, and returns the executor for that. So the commands are only for
+   * the reader's input. Anything else moves the player itself.
+   */
   #takeControl(): Executor {
     this.options.taken?.();
     return this.#executor;
@@ -194,9 +197,7 @@ export class Figure implements Hands, ExecutorHost {
   }
 
   seek(t: number): void {
-    // A part may seek to the present time, after it has loaded more events.
-    if (t !== this.player?.t) this.#takeControl();
-    this.#executor.seek(t);
+    this.#takeControl().seek(t);
   }
 
   show(k: number): void {

@@ -41,21 +41,7 @@ type message struct {
 // a few that together use every control.
 func TestChallengesAreWonByHandOnAPhone(t *testing.T) {
 	t.Parallel()
-	course, err := texts.Load(lessons.Files)
-	if err != nil {
-		t.Fatal(err)
-	}
-	bank, err := interview.Load(lessons.Files)
-	if err != nil {
-		t.Fatal(err)
-	}
-	pages := map[string]*texts.Lesson{}
-	for _, l := range course.Lessons() {
-		pages["/lessons/"+l.ID] = l
-	}
-	for _, q := range bank.Questions() {
-		pages["/interview/"+q.ID] = q.Parts
-	}
+	pages := challengePages(t)
 	hand := script(t, "challenge-hand.ts", "hands")
 	var plays []challengePlay
 	for _, path := range slices.Sorted(maps.Keys(pages)) {
@@ -92,6 +78,84 @@ func TestChallengesAreWonByHandOnAPhone(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+// challengePages returns the lessons and interview questions by URL path.
+func challengePages(t *testing.T) map[string]*texts.Lesson {
+	t.Helper()
+	course, err := texts.Load(lessons.Files)
+	if err != nil {
+		t.Fatal(err)
+	}
+	bank, err := interview.Load(lessons.Files)
+	if err != nil {
+		t.Fatal(err)
+	}
+	pages := map[string]*texts.Lesson{}
+	for _, l := range course.Lessons() {
+		pages["/lessons/"+l.ID] = l
+	}
+	for _, q := range bank.Questions() {
+		pages["/interview/"+q.ID] = q.Parts
+	}
+	return pages
+}
+
+// Without -every, it plays one solution that moves nodes between regions at the very start, and one that moves sliders.
+func TestASampleSolutionPlaysToItsGoal(t *testing.T) {
+	t.Parallel()
+	for path, page := range challengePages(t) {
+		id := filepath.Base(path)
+		solvable := slices.DeleteFunc(slices.Clone(page.Challenges()), func(q *texts.Challenge) bool { return q.Solve.Source == "" })
+		if len(solvable) == 0 || !*every && id != "to-2" && id != "s3" {
+			continue
+		}
+		t.Run(id, func(t *testing.T) {
+			t.Parallel()
+			p := open(t, path, desktop)
+			p.run(lessonHelpers)
+			for _, q := range solvable {
+				p.playSample(q, challengeOf(t, page, q))
+			}
+		})
+	}
+}
+
+// playSample gives up on a challenge, plays its sample solution, and checks the verdict, the sliders and the goals.
+func (p *tab) playSample(q *texts.Challenge, c *challenge.Challenge) {
+	p.Helper()
+	name := q.Name.Source
+	p.run(`window.n = [...document.querySelectorAll('form.ql-challenge')].findIndex(f => f.dataset.challenge === ` + text(name) + `)`)
+	p.click(`does(challenge(n), 'It can’t be done')`)
+	p.click(`does(challenge(n), 'Play that run')`)
+	p.until(name+" plays", `challenge(n).nextElementSibling?.matches('.ql-tried') && (tried(n).conductor?.playing || verdict(n))`)
+	p.run(`const {figure} = tried(n), {t, session} = figure.player; figure.keepSpeed(Math.max(figure.player.speed, (session.deadline - t) / 4e6))`)
+	p.until(name+" has a verdict", `verdict(n)?.matches('.watched, .missed, .won')`)
+	if !get[bool](p, `verdict(n).matches('.watched')`) {
+		p.Errorf("%s: the sample solution ends with %q", name, get[string](p, `verdict(n).innerText`))
+	}
+
+	want := map[string]string{}
+	for _, s := range c.Rules.Settings(c.Start) {
+		want[s.Name] = s.Own
+		for word := range strings.FieldsSeq(q.Solve.Source) {
+			if value, ok := strings.CutPrefix(word, s.Name+"="); ok {
+				want[s.Name] = value
+			}
+		}
+		at := get[int](p, `+tried(n).querySelector('[data-set="`+s.Name+`"]').value`)
+		if i := slices.Index(s.Values, want[s.Name]); i >= 0 && at != i {
+			p.Errorf("%s: the slider of %s is at %s, want %s", name, s.Name, s.Values[at], want[s.Name])
+		}
+	}
+	const shown = `Object.fromEntries([...tried(n).querySelectorAll('[data-set]')].map(s => [s.dataset.set, s.nextElementSibling.value]))`
+	if got := get[map[string]string](p, shown); !maps.Equal(got, want) {
+		p.Errorf("%s: the sliders show %v, want %v", name, got, want)
+	}
+	goals := get[[]string](p, `[...challenge(n).querySelectorAll('.ql-goals li')].map(li => li.textContent)`)
+	if len(slices.Compact(slices.Sorted(slices.Values(goals)))) != len(c.Rules.Goals) {
+		p.Errorf("%s has %d goals, which read %q", name, len(c.Rules.Goals), goals)
 	}
 }
 
@@ -141,8 +205,7 @@ func marshal(t *testing.T, ds []solutionStep) []byte {
 	return b
 }
 
-// solutionSteps returns the actions of a challenge's solution.
-func solutionSteps(t *testing.T, l *texts.Lesson, q *texts.Challenge) []solutionStep {
+func challengeOf(t *testing.T, l *texts.Lesson, q *texts.Challenge) *challenge.Challenge {
 	t.Helper()
 	f, _ := l.Figure(q.Figure.Source)
 	start, err := scenario.Parse(f.Text, all.Protocol)
@@ -157,7 +220,13 @@ func solutionSteps(t *testing.T, l *texts.Lesson, q *texts.Challenge) []solution
 	if err != nil {
 		t.Fatal(err)
 	}
-	c, lines, err := c.Chosen(q.Solve.Source)
+	return c
+}
+
+// solutionSteps returns the actions of a challenge's solution.
+func solutionSteps(t *testing.T, l *texts.Lesson, q *texts.Challenge) []solutionStep {
+	t.Helper()
+	c, lines, err := challengeOf(t, l, q).Chosen(q.Solve.Source)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -38,7 +38,8 @@ async function computed(path: string, scenario: string): Promise<Session> {
 /** Asks for a window until it has loaded, as a figure does each time it draws. */
 function zoomIn(events: IndividualEvents, session: Session, from: number): Promise<void> {
   return new Promise((loaded) => {
-    const draw = (): void => {
+    const draw = (insert?: () => void): void => {
+      insert?.();
       if (events.look(session, from, from + windowLength, draw)) loaded();
     };
     draw();

@@ -43,10 +43,10 @@ export class Conductor {
   #attempt = false;
   /** Counts scenario changes, so that only the latest one is applied. */
   #openCount = 0;
-  /** Counts the commands, each of which supersedes a follow in progress. */
+  /** Counts the commands. Each one supersedes those that have not moved the playhead yet, and so does the reader. */
   #commandCount = 0;
-  #running: Promise<Refused | undefined> | undefined;
-  #next: string | undefined;
+  /** The latest change of scenario or branch. The engine can't abandon one, so they take turns. */
+  #turn: Promise<unknown> = Promise.resolve();
 
   constructor(
     private readonly figure: Figure,
@@ -121,14 +121,12 @@ export class Conductor {
    * one runs.
    */
   async open(text: string, at?: string): Promise<Refused | undefined> {
-    this.#cancelPlayback();
-    if (at !== undefined) return this.figure.opener.open(text, at);
-    this.#next = text;
+    this.#supersede();
     const ticket = ++this.#openCount;
-    await this.#running;
-    if (ticket !== this.#openCount) return undefined;
-    this.#running = this.#rerun(this.#next);
-    return this.#running;
+    return this.#inTurn(async () => {
+      if (ticket !== this.#openCount) return undefined;
+      return at === undefined ? this.#rerun(text) : this.figure.opener.open(text, at);
+    });
   }
 
   /** Runs another scenario up to the playhead. If the runs diverge before that, the next playback starts there, to show the difference. */
@@ -141,28 +139,22 @@ export class Conductor {
   }
 
   async show(at: string, { branch, why = false, view, keepsSettings }: ShowOptions = {}): Promise<void> {
-    this.#cancelPlayback();
+    const wanted = this.#supersede(), moment = parseMoment(at);
     this.figure.bringToFront(view);
-    const scenario = keepsSettings ? this.#player?.session.opened : undefined;
-    const player = await this.#restored(undefined, scenario), moment = parseMoment(at);
+    const player = await this.#prepare(moment, branch, wanted, keepsSettings);
     if (!player || !moment) return;
-    await this.#prepare(player, branch, moment.t);
     if (why) player.show(eventAt(player.session.run, moment));
     else player.goTo(moment);
     this.figure.why(undefined);
     if (why) this.figure.why(player.k);
   }
 
-  /** Like show, for a reader who is only scrolling: it announces nothing, and gives way to any other command. */
+  /** Like show, for a reader who is only scrolling: it announces nothing. */
   async follow(at: string, { branch, view, glides }: FollowOptions): Promise<void> {
-    this.#cancelPlayback();
-    const command = this.#commandCount, wanted = (): boolean => command === this.#commandCount;
+    const wanted = this.#supersede(), sameBranch = branch === this.branch, moment = parseMoment(at);
     this.figure.element.classList.add("scrolled");
-    const sameBranch = branch === this.branch, moment = parseMoment(at);
-    const player = await this.#restored(wanted);
-    if (!player || !moment || !wanted()) return;
-    await this.#prepare(player, branch, moment.t);
-    if (!wanted()) return;
+    const player = await this.#prepare(moment, branch, wanted);
+    if (!player || !moment) return;
     this.figure.why(undefined);
     this.figure.bringToFront(view);
     const leadsForward = sameBranch && moment.t > player.t;
@@ -170,7 +162,7 @@ export class Conductor {
     if (wanted()) player.goTo(moment);
   }
 
-  /** Abandons a follow in progress, and lets the figure announce events again. */
+  /** Abandons the command in progress, and lets the figure announce events again. */
   stopFollowing(): void {
     this.#commandCount++;
     this.figure.element.classList.remove("scrolled");
@@ -186,11 +178,9 @@ export class Conductor {
 
   /** Plays up to the event at a moment. Resolves to true on arrival, or to false if another command interrupts it. */
   async playUntil(at: string, { branch, from }: PlayOptions = {}): Promise<boolean> {
-    this.#cancelPlayback();
-    const player = await this.#restored(), to = parseMoment(at), start = from === undefined ? undefined : parseMoment(from);
+    const to = parseMoment(at), start = parseMoment(from ?? ""), player = await this.#prepare(to, branch, this.#supersede());
     if (!player || !to) return false;
     this.figure.why(undefined);
-    await this.#prepare(player, branch, to.t);
     if (start && (player.t > start.t || branch !== undefined)) player.goTo(start);
     const begun = player.t;
     // With reduced motion, jump straight there instead of stepping through hundreds of events.
@@ -236,7 +226,7 @@ export class Conductor {
   }
 
   act(line: string): Promise<Refused | undefined> {
-    this.#cancelPlayback();
+    this.#supersede();
     return this.figure.act(line);
   }
 
@@ -254,7 +244,7 @@ export class Conductor {
 
   /** Restarts under a challenge's rules, where the reader takes over. If there are lines, it applies them and returns to the previous time. */
   async challenge(rules: string, lines: readonly string[] = []): Promise<Refused | undefined> {
-    this.#cancelPlayback();
+    this.#supersede();
     const player = this.#player;
     if (!player) return undefined;
     player.pause();
@@ -302,7 +292,7 @@ export class Conductor {
 
   /** Jumps to event k and highlights its causes. */
   async showEvent(k: number): Promise<void> {
-    this.#cancelPlayback();
+    this.#supersede();
     const player = this.#player;
     if (!player) return;
     player.pause();
@@ -314,19 +304,18 @@ export class Conductor {
 
   /** Applies `at T ACTION` lines, and then returns to the first of them. */
   async script(lines: string): Promise<void> {
-    this.#cancelPlayback();
+    this.#supersede();
     const player = this.#player;
     if (!player) return;
-    let first: number | undefined, was: string | undefined;
+    const { session } = player;
+    let first: number | undefined;
     for (const line of lines.split("\n")) {
-      const [, at, action] = /^at\s+(\S+)\s+(.*)$/.exec(line.trim()) ?? [], moment = at === undefined ? undefined : parseMoment(at);
+      const [, at = "", action] = /^at\s+(\S+)\s+(.*)$/.exec(line.trim()) ?? [], moment = parseMoment(at);
       if (!moment || action === undefined) continue;
-      // Don't seek again for actions at the same moment, since that would undo the previous one.
-      if (at !== was) {
-        await player.session.reach(moment.t);
-        player.goTo(moment);
-      }
-      was = at;
+      await session.reach(moment.t);
+      // Unlike a lesson's moment, an action's position doesn't count other actions, and comes before the events of its time by default.
+      player.show((await session.ask(`count ${session.id} ${moment.t} ${moment.place ?? 0}`)).count);
+      player.t = moment.t;
       first ??= player.k;
       if (await this.figure.act(action)) return;
     }
@@ -359,22 +348,33 @@ export class Conductor {
     });
   }
 
-  /** Returns the paused player, after restoring the page's run, or the given scenario, if the user has changed it. */
-  async #restored(wanted?: () => boolean, scenario?: string): Promise<Player | undefined> {
-    this.#player?.pause();
-    if (this.#player && this.#original && !this.#attempt && this.text !== this.#original.text) await this.figure.opener.rerun(scenario ?? this.#original.opened, wanted);
-    return this.#player;
+  /**
+   * Pauses, restores the page's run if the reader has changed it, switches to the branch, and computes up to the moment. Returns the
+   * player, unless the command is no longer wanted.
+   */
+  async #prepare(moment: Moment | undefined, branch: string | undefined, wanted: () => boolean, keepsSettings = false): Promise<Player | undefined> {
+    this.pause();
+    await this.#inTurn(async () => {
+      const original = keepsSettings ? this.#player?.session : this.#original;
+      if (wanted() && original && !this.#attempt && !this.unchanged) await this.figure.opener.rerun(original.opened, wanted);
+      if (wanted() && branch !== undefined && branch !== this.branch) await this.#player?.session.switchTo(branch);
+    });
+    if (wanted()) await this.#player?.session.reach(moment?.t ?? 0);
+    return wanted() ? this.#player : undefined;
   }
 
-  async #prepare(player: Player, branch: string | undefined, t: number): Promise<void> {
-    const { session } = player;
-    if (branch !== undefined && branch !== session.branch) await session.switchTo(branch);
-    await session.reach(t);
+  #inTurn<T>(change: () => Promise<T>): Promise<T> {
+    const done = this.#turn.then(change);
+    this.#turn = done.catch(() => undefined);
+    return done;
   }
 
-  #cancelPlayback(): void {
+  /** Begins a command. Returns a function that tells whether it is still the latest. */
+  #supersede(): () => boolean {
     this.stopFollowing();
     this.#finishPlayback(false);
+    const command = this.#commandCount;
+    return () => command === this.#commandCount;
   }
 
   #finishPlayback(reached: boolean): void {

@@ -146,8 +146,11 @@ export class IndividualEvents {
     return this.#loaded;
   }
 
-  /** Returns whether the window's events are individually available, and starts fetching them if they can be. */
-  look(session: Session, from: number, to: number, changed: () => void): boolean {
+  /**
+   * Returns whether the window's events are individually available, and starts fetching them if they can be. When the fetch has ended,
+   * arrived gets the function that puts them into the run, and must call it at once.
+   */
+  look(session: Session, from: number, to: number, arrived: (insert: () => void) => void): boolean {
     const { run } = session, first = run.countAt(from), many = estimateCountAt(run, to) - estimateCountAt(run, from);
     // Extrapolate if the run is still being computed, so that the display doesn't flip to totals a moment later.
     const known = Math.min(to, run.timeOf(run.count)) - from, grows = session.more && many > maxIndividualEvents / 4;
@@ -163,20 +166,22 @@ export class IndividualEvents {
     const after = earliest + needed.findIndex(isUnfetched);
     // Prefetch the next window too.
     const last = Math.min(nextAt(run, 2 * to - from), Math.max(after, first) + maxIndividualEvents);
-    if (!this.#fetching) void this.#fetch(session, after, last, changed);
+    if (!this.#fetching) void this.#fetch(session, after, last, arrived);
     return false;
   }
 
-  async #fetch(session: Session, after: number, last: number, changed: () => void): Promise<void> {
+  async #fetch(session: Session, after: number, last: number, arrived: (insert: () => void) => void): Promise<void> {
     this.#fetching = true;
     const { run } = session, before = run.event(after + 1);
+    let events: readonly RunEvent[] | undefined;
     try {
-      const { events } = await session.engine.ask(session.module, `past ${session.id} ${after} events=${last - after}\n`);
-      // An action may have changed the run in the meantime. If so, the next render asks again.
-      if (run === session.run && run.event(after + 1) === before && run.count >= after + events.length) this.#insert(run, after, events);
+      ({ events } = await session.engine.ask(session.module, `past ${session.id} ${after} events=${last - after}\n`));
     } finally {
       this.#fetching = false;
-      changed();
+      arrived(() => {
+        // An action may have changed the run in the meantime. If so, the next render asks again.
+        if (events && run === session.run && run.event(after + 1) === before && run.count >= after + events.length) this.#insert(run, after, events);
+      });
     }
   }
 

@@ -100,7 +100,7 @@ export class ChallengeRun {
       sliders.slot = "acts";
       this.#judge.parentElement?.before(sliders);
       const { Settings } = await import("./settings");
-      this.#settings = new Settings(sliders, () => this.#begin(lab));
+      this.#settings ??= new Settings(sliders, () => this.#begin(lab));
       // After a reload, a browser may put the sliders back where the sample solution had them.
       this.#settings.reset();
     }
@@ -110,10 +110,10 @@ export class ChallengeRun {
   }
 
   /** The run from its first moment, with the settings that were chosen. */
-  async #begin(lab: Lab): Promise<Refused | undefined> {
+  async #begin(lab: Lab, lines = this.#settings?.lines): Promise<Refused | undefined> {
     const conductor = await alive(lab);
     this.#pauses.begin(conductor);
-    return conductor.challenge(this.#rules + (this.#settings?.rules ?? ""), this.#settings?.lines);
+    return conductor.challenge(this.#rules + (this.#settings?.rules ?? ""), lines);
   }
 
   /** Whether it must also be won on seeds that the reader has not seen. */
@@ -254,10 +254,9 @@ export class ChallengeRun {
   }
 
   async #play(lab: Lab, lines: string): Promise<void> {
-    if (this.#settings && /^cluster /m.test(lines)) {
-      this.#settings.take(lines);
-      await this.#begin(lab);
-    }
+    this.#settings?.take(lines);
+    // Node counts need a new start. The other settings are among the lines.
+    if (this.#settings?.cluster) await this.#begin(lab, []);
     const conductor = await alive(lab);
     await conductor.script(lines);
     this.#pauses.skip();

@@ -25,13 +25,19 @@ export class Follower {
   #read = -1;
   /** The step that the figure shows. Invariant: undefined unless following. */
   #shown: Step | undefined;
+  /** The step that the reader has selected, until scrolling shows another. */
+  #selected: Step | undefined;
+  /** How many steps were open when last drawn. */
+  #openCount = 0;
+  /** Whether the scrolling in progress is older than the figure's moment, or is the page's own, to bring the figure into view. */
+  #ignoresScroll = false;
   #restTimer: ReturnType<typeof setTimeout> | undefined;
 
   /** openPrediction returns the figure's first unanswered prediction. */
   constructor(private readonly spread: HTMLElement, readonly lab: Lab, private readonly openPrediction: () => Prediction | undefined) {
     this.#steps = stepsOf(spread, lab);
     lab.append(this.#rail.element);
-    addEventListener("scroll", () => this.#awaitRest(), { passive: true });
+    for (const moves of ["scroll", "resize"]) addEventListener(moves, () => this.#awaitRest(), { passive: true });
     lab.addEventListener("ql-alive", () => this.#awaitRest());
     lab.addEventListener("ql-taken", () => this.#setFollowing(false));
     lab.addEventListener("ql-comparing", () => this.#setFollowing(false));
@@ -45,7 +51,8 @@ export class Follower {
 
   /** Called when a prediction has opened or closed steps. */
   refresh(): void {
-    this.#read = Math.min(this.#read, this.#indexAtLine());
+    // A step that has just opened has not been read, even if it is where the prediction was.
+    this.#read = Math.min(this.#read, this.#indexAtLine(), this.#openCount - 1);
     if (this.#shown && !this.#open.includes(this.#shown)) this.#shown = undefined;
     this.#draw();
   }
@@ -76,13 +83,15 @@ export class Follower {
   }
 
   #onRest(): void {
+    const before = this.#read, isIgnored = this.#ignoresScroll;
+    this.#ignoresScroll = false;
     if (!this.lab.conductor || !isPinned(this.lab) || !inView(this.spread)) return;
-    const before = this.#read, now = this.#indexAtLine();
+    const now = (this.#read = this.#indexAtLine());
     if (now === before) return;
-    this.#read = now;
     // The reader has selected a step, and the reading line is only catching up with it.
-    const catchesUp = this.#shown !== undefined && (now - before) * (this.#open.indexOf(this.#shown) - now) >= 0;
-    if (this.#following && !catchesUp) this.#showRead(now === before + 1);
+    const catchesUp = this.#selected !== undefined && (now - before) * (this.#open.indexOf(this.#selected) - now) >= 0;
+    if (this.#following && !catchesUp && !isIgnored) this.#showRead(now === before + 1);
+    else this.#draw();
   }
 
   /** Shows the moment of whatever is at the reading line. */
@@ -96,6 +105,7 @@ export class Follower {
       const at = step?.at ?? atQuestion?.gate ?? lab.getAttribute("at") ?? "0ms";
       const branch = step?.branch ?? atQuestion?.form.dataset["branch"] ?? branchOf(lab);
       this.#shown = step;
+      this.#selected = undefined;
       this.spread.toggleAttribute("data-begun", true);
       void conductor.follow(at, { branch, view: step?.link.dataset["view"], glides });
     }
@@ -110,9 +120,10 @@ export class Follower {
   #setFollowing(following: boolean, shown?: Step): void {
     this.#following = following;
     this.#pressed = null;
-    this.#shown = shown;
-    // Scrolling that is not yet at rest came before this, and must not override it.
+    this.#shown = this.#selected = shown;
     this.#read = this.#indexAtLine();
+    this.#ignoresScroll = true;
+    this.#awaitRest();
     this.spread.toggleAttribute("data-begun", true);
     if (!following) this.lab.conductor?.stopFollowing();
     this.#draw();
@@ -171,6 +182,7 @@ export class Follower {
 
   #draw(): void {
     const steps = this.#open, current = this.#shown, following = this.#following, waitsFor = this.#waitsFor(steps);
+    this.#openCount = steps.length;
     for (const step of this.#steps) setAttr(step.link, "aria-current", step === current ? "step" : undefined);
     this.#rail.show({ steps, current, following, waitsFor, action: this.#awaitedAction?.textContent });
     const guided = following && (steps.length > 0 || waitsFor !== "");

@@ -1,17 +1,23 @@
 // A challenge's adjustable settings, with one slider each. Every change restarts the run with the new values.
 
+import { parseMoment } from "../../model/engine/time";
+
 const inputsOf = (place: Element): HTMLInputElement[] => [...place.querySelectorAll<HTMLInputElement>("[data-set]")];
-const valueOf = (input: HTMLInputElement): string => input.dataset["values"]?.split(" ")[Number(input.value)] ?? "";
+const valuesOf = (input: HTMLInputElement): string[] => input.dataset["values"]?.split(" ") ?? [];
+/** A number, percentage or duration, for comparison with others of its kind. */
+const amountOf = (value: string): number => parseMoment(value)?.t ?? parseFloat(value);
 
 export class Settings {
   readonly #initialLabels: readonly string[];
+  /** The values that differ from the start's. One that comes from an attempt may lie between two positions of its slider. */
+  readonly #chosen = new Map<HTMLInputElement, string>();
   #frame = 0;
 
   constructor(private readonly place: HTMLElement, private readonly restart: () => Promise<unknown>) {
     const inputs = inputsOf(place);
     this.#initialLabels = inputs.map((i) => this.#output(i).value);
     for (const input of inputs) input.addEventListener("input", () => {
-      this.#setValue(input, input.value);
+      this.#setValue(input, valuesOf(input)[Number(input.value)] ?? "");
       // Restart at most once per animation frame, always with the latest value.
       if (!this.#frame) this.#frame = requestAnimationFrame(() => {
         this.#frame = 0;
@@ -36,31 +42,31 @@ export class Settings {
     return this.#changed(true).map((count) => `cluster ${count}\n`).join("");
   }
 
-  /** Sets the sliders from an attempt's lines such as `cluster app=2 store=1`. */
+  /** Sets the sliders from an attempt's lines, such as `cluster app=2 store=1` and `at 1ms set tries=3`. It doesn't restart the run. */
   take(attempt: string): void {
-    for (const [line] of attempt.matchAll(/^cluster .*$/gm)) {
+    for (const [line] of attempt.matchAll(/^(?:cluster|at +\S+ +set) .*$/gm)) {
       for (const [, name = "", value = ""] of line.matchAll(/(\S+)=(\S+)/g)) {
         const input = inputsOf(this.place).find((i) => i.dataset["set"] === name);
-        if (input) this.#setValue(input, String(input.dataset["values"]?.split(" ").indexOf(value)));
+        if (input) this.#setValue(input, value);
       }
     }
   }
 
   #changed(nodes: boolean): string[] {
-    return inputsOf(this.place).filter((i) => i.value !== i.defaultValue && i.hasAttribute("data-nodes") === nodes).map((i) => `${i.dataset["set"] ?? ""}=${valueOf(i)}`);
+    return inputsOf(this.place).filter((i) => this.#chosen.has(i) && i.hasAttribute("data-nodes") === nodes).map((i) => `${i.dataset["set"] ?? ""}=${this.#chosen.get(i)}`);
   }
 
   #setValue(input: HTMLInputElement, value: string): void {
-    input.value = value;
-    this.#output(input).value = valueOf(input);
-    input.setAttribute("aria-valuetext", valueOf(input));
+    const initial = this.#initialLabels[inputsOf(this.place).indexOf(input)] ?? "";
+    input.value = String(Math.max(0, valuesOf(input).findLastIndex((v) => amountOf(v) <= amountOf(value))));
+    this.#output(input).value = value;
+    input.setAttribute("aria-valuetext", value);
+    if (value === initial || amountOf(value) === amountOf(initial)) this.#chosen.delete(input);
+    else this.#chosen.set(input, value);
   }
 
   reset(): void {
-    inputsOf(this.place).forEach((input, i) => {
-      input.value = input.defaultValue;
-      this.#output(input).value = this.#initialLabels[i] ?? "";
-    });
+    inputsOf(this.place).forEach((input, i) => this.#setValue(input, this.#initialLabels[i] ?? ""));
   }
 
   #output(input: HTMLInputElement): HTMLOutputElement {
