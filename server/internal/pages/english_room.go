@@ -64,10 +64,10 @@ func englishTeach() TeachWords {
 			},
 			{
 				From: 8, To: 20, Heading: "Slow or dead?", Lesson: "what-breaks", Part: "fig-curtain", Opens: "lesson/what-breaks/curtain", At: "2ms",
-				Class: "sees c1 ask for the last ticket, and votes on what c1 can conclude if no response arrives. After you reveal the answer, pause, crash or partition n1 to show that all three look the same to c1.",
+				Class: "sees a client ask for the last ticket, and votes on what it can conclude if no response arrives. After you reveal the answer, pause, crash or partition the server to show that all three look the same to the client.",
 				Ask: Question{
-					Text: "Suppose that a second passes without a response. What does c1 know about n1?", Right: 4,
-					Options: []string{"It is paused", "It crashed", "It is partitioned from c1", "Only that no response has arrived"},
+					Text: "Suppose that a second passes without a response. What do you know about the server?", Right: 4,
+					Options: []string{"It is paused", "It crashed", "It is partitioned from you", "Only that no response has arrived"},
 					Whys: []string{
 						"It may be, but a crashed or partitioned server is just as silent.",
 						"It may have, but it could also be paused, and respond a moment later.",
@@ -75,7 +75,7 @@ func englishTeach() TeachWords {
 						"",
 					},
 				},
-				Why:     "A pause, a crash and a network partition all look the same to a client. A timeout doesn’t even tell c1 whether the ticket was sold.",
+				Why:     "A pause, a crash and a network partition all look the same to a client. A timeout doesn’t even tell you whether the ticket was sold.",
 				Presses: []string{"Next", "Start poll", "Reveal the answer"},
 			},
 			{
@@ -101,27 +101,27 @@ func englishTeach() TeachWords {
 			},
 			{
 				From: 62, To: 80, Heading: "The coordinator crashes", Lesson: "two-phase-commit", Part: "fig-coordinator-gone", Opens: "lesson/two-phase-commit/coordinator-gone", At: "25.379ms",
-				Class: "predicts what n2 can do while the coordinator, n1, is down. Then it watches the run, and discusses why n2 can neither commit nor abort.",
+				Class: "predicts what Alice’s bank can do while the coordinator is down. Then it watches the run, and discusses why the bank can neither commit nor abort.",
 				Ask: Question{
-					Text: "n1 stays down. What will n2 have done after 10 seconds?", Right: 3,
-					Options: []string{"Aborted: it never received a commit", "Committed: both participants voted yes", "Asked n3, then kept waiting", "Asked n3, then followed their two votes"},
+					Text: "The coordinator stays down. What will Alice’s bank have done after 10 seconds?", Right: 3,
+					Options: []string{"Aborted: it never received a commit", "Committed: both participants voted yes", "Asked Bob’s bank, then kept waiting", "Asked Bob’s bank, then followed their two votes"},
 					Whys: []string{
-						"After voting yes, n2 can’t abort on its own: the coordinator may have decided to commit.",
+						"After voting yes, it can’t abort on its own: the coordinator may have decided to commit.",
 						"Only the coordinator decides. It may have timed out waiting for a vote and decided to abort.",
 						"",
 						"Two yes votes don’t prove a commit. The coordinator may have aborted before both votes reached it.",
 					},
 				},
-				Why:     "n2 and n3 both voted yes, and neither knows the coordinator’s decision. Either outcome is possible, so they block, holding their locks, until n1 recovers.",
+				Why:     "Both banks voted yes, and neither knows the coordinator’s decision. Either outcome is possible, so they block, holding their locks, until the coordinator recovers.",
 				Presses: []string{"Next", "Start poll", "Close poll and play the answer"},
 			},
 			{
 				From: 80, To: 90, Heading: "Challenge", Lesson: "two-phase-commit", Opens: "lesson/two-phase-commit/all-goes-well", At: "0ms",
-				Class:   "tries to block n2 for 5 seconds with a single crash. Each student works on their own phone. Show the class the solution with the fewest actions.",
+				Class:   "tries to block Alice’s bank for 5 seconds with a single crash. Each student works on their own phone. Show the class the solution with the fewest actions.",
 				Goal:    "blocked n2 >= 5s",
 				Presses: []string{"Next", "Start challenge"},
 				Challenge: &StageChallenge{
-					Text: "Block n2 for 5 seconds with a single crash.", Limits: []string{"Crash a node once."}, Controls: []string{"budget crash Crash a node"},
+					Text: "Block Alice’s bank for 5 seconds with a single crash.", Limits: []string{"Crash a node once."}, Controls: []string{"budget crash Crash a node"},
 				},
 			},
 		},
