@@ -25,7 +25,8 @@ export class StageScale {
   fit(view: View, width: number, height: number): DrawnSize | undefined {
     const scale = height > 0 ? this.#scaleFor(view, width, height) : 1, size = this.#sizeAt(width, height, scale);
     // The margins give back the room that the transform has freed.
-    const scaled = `transform: scale(${scale}); transform-origin: 0 0; margin: 0 ${width - size[0]}px ${height - size[1]}px 0`;
+    const margins = `margin-right: ${width - size[0]}px; margin-bottom: ${height - size[1]}px`;
+    const scaled = `transform: scale(${scale}); transform-origin: 0 0; ${margins}`;
     const css = scale < 1 ? scaled : "";
     if (css !== this.#css) this.svg.style.cssText = this.#css = css;
     return height > 0 ? size : undefined;

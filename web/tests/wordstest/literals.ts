@@ -20,7 +20,7 @@ const told: ReadonlySet<string> = new Set(["aria-label", "aria-description", "ar
 const names: ReadonlySet<string> = new Set(["class", "href", "target", "className", "id", "d", "style", "role", "type", "name", "key", "keys", "icon", "viewBox", "cls", "slot", "on", "autocomplete", "autocapitalize", "dir", "kind", "verbs", "shown", "scope", "view", "fill", "stroke", "data-do", "aria-haspopup", "aria-current"]);
 const lines: ReadonlySet<string> = new Set(["drop held", "no right", "true", "false", "none", "ms", "us", "px"]);
 /** Classes that drawings put together from pieces. */
-const pieces = /^ ?(gi inv|gi inv b|mk chance|n life|n life down|t-s halo in|t-faint t-halo on-well|moving|msg|op|id smallest) ?$/;
+const pieces = /^ ?(acting roomy|acting brief|gi inv|gi inv b|mk chance|n life|n life down|t-s halo in|t-faint t-halo on-well|moving|msg|op|id smallest) ?$/;
 const keyNames = /^(Arrow\w+|Escape|Enter|Home|End|Tab|Page\w+|Infinity)$/;
 
 const textKinds: ReadonlySet<SyntaxKind> = new Set([SyntaxKind.StringLiteral, SyntaxKind.NoSubstitutionTemplateLiteral, SyntaxKind.TemplateHead, SyntaxKind.TemplateMiddle, SyntaxKind.TemplateTail]);

@@ -44,11 +44,11 @@ func (n Names) AddFrom(scene *engine.Scene) {
 func (n Names) Replace(text string) string {
 	var b strings.Builder
 	for text != "" {
-		end := strings.IndexAny(text, " ,:;()'")
+		end := strings.IndexAny(text, " ,:;()'+")
 		if end < 0 {
 			end = len(text) - 1
 		}
-		word := strings.TrimRight(text[:end+1], " ,:;()'.")
+		word := strings.TrimRight(text[:end+1], " ,:;()'+.")
 		name := n[word]
 		if strings.HasPrefix(name, "a ") && (b.Len() == 0 || strings.HasSuffix(b.String(), ". ")) {
 			name = Capital(name)

@@ -31,7 +31,7 @@ export function trimStage(stage: Stage, hidden: ReadonlySet<string>, asks = fals
   return {
     ...stage,
     cards,
-    groups: stage.groups?.filter((group) => remains(`@${group.name}`)) ?? [],
+    groups: stage.groups?.filter((group) => remains(`@${group.name}`)).map((group) => (hidden.has("notes") ? { ...group, note: "" } : group)) ?? [],
     links: stage.links?.filter((link) => remains(link.from) && remains(link.to)) ?? [],
     phrases: [...[...hidden].map((kind) => ({ kind, text: "" })), ...(stage.phrases ?? [])],
     ...(hidden.has(legendName) && { legend: [] }),
@@ -72,7 +72,8 @@ function trimWidget(whole: Widget, hides: Hides): Widget[] {
   if (!namedLineKinds.includes(widget.kind) || !widget.lines) return [widget];
   const lines = widget.lines.filter((line) => !hides(line.name));
   const height = (widget.height ?? 0) - (widget.lines.length - lines.length);
-  return height > 0 ? [{ ...widget, lines, height }] : [];
+  // Its text would say that there are no lines yet.
+  return height > 0 ? [{ ...widget, lines, height, ...(lines.length === 0 && { text: "" }) }] : [];
 }
 
 /** Removes a table's columns or a grid's totals, whose values are the lines' cells, and the notes and colors in the lines. */
