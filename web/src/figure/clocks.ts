@@ -68,7 +68,7 @@ export class Clocks {
   }
 
   /** Fetches any missing timestamps for the events in and near the window. */
-  async #fetch({ session, from, to }: View): Promise<void> {
+  async #fetch({ session, from, to, nodes: { names } }: View): Promise<void> {
     const { run } = session, windowLength = to - from, last = Math.min(run.count, run.countAt(to + windowLength));
     let k = run.countAt(from - windowLength) + 1;
     for (; k <= last; k++) {
@@ -82,7 +82,7 @@ export class Clocks {
       const { nodes, clocks } = await session.engine.ask(session.module, `clocks ${session.id} ${k - 1} ${k - 1 + events.length}\n`);
       for (const e of events) if (e) this.#timestamps.set(e, "");
       const rows = this.#rows(nodes), indexes = rows.map((id) => nodes.indexOf(id));
-      this.#vectorLegend = Say.numbersOf(rows);
+      this.#vectorLegend = Say.numbersOf(rows.map((id) => names?.[id] ?? id));
       for (const c of clocks) {
         const e = events[c.k - k];
         if (e) this.#timestamps.set(e, this.vector ? indexes.map((i) => c.vector[i]).join(",") : String(c.lamport));

@@ -26,9 +26,11 @@ async function act(lab: Lab, button: HTMLElement): Promise<void> {
   const isOnlyChange = conductor.unchanged;
   for (const line of lines.split("\n").map((l) => l.trim()).filter(Boolean)) {
     if (!(await conductor.act(line))) continue;
-    // The message that it is about has come since: the figure goes back to where it was on its way.
-    if (!/^(drop|deliver|delay|duplicate) /.test(line)) return;
-    await conductor.show(lab.getAttribute("at") ?? "0ms", { keepsSettings: true });
+    // A message that it is about has arrived since the figure's start. Anything else may be possible only where the figure stops.
+    const isAboutMessage = /^(drop|deliver|delay|duplicate) /.test(line), stop = conductor.unchanged ? lab.getAttribute("stop") : null;
+    const at = isAboutMessage ? (lab.getAttribute("at") ?? "0ms") : stop;
+    if (!at) return;
+    await conductor.show(at, { keepsSettings: true });
     if (await conductor.act(line)) return;
   }
   button.dispatchEvent(new CustomEvent("ql-acted", { bubbles: true, detail: isOnlyChange }));

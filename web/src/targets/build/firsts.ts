@@ -12,6 +12,7 @@ import { Figure } from "../../figure/figure";
 import { Legend } from "../../figure/legend";
 import { readingOptions } from "../../figure/options";
 import { listedHeight, placeFigure } from "../../pages/page/placement";
+import { Refused } from "../../model/engine/failures";
 import { Session } from "../../model/engine/session";
 import { eventAt, parseMoment } from "../../model/engine/time";
 import { Told } from "./engines";
@@ -236,7 +237,10 @@ async function signs(asks: Asks, { module, text, attributes }: Wanted, { acts = 
   let k = shown;
   for (const line of end ? [] : acts.flatMap((lines) => lines.split("\n"))) {
     const t = session.run.timeOf(k);
-    k = await session.act(k, t, line);
+    k = await session.act(k, t, line).catch((e: unknown) => {
+      if (e instanceof Refused) return k; // it is meant for the moment at which the figure stops
+      throw e;
+    });
     await session.reach(t + ahead);
     await tell(k, session.run.count);
     k = session.run.count;
