@@ -4,6 +4,7 @@
 import type { Refusal } from "../../base/bridge/schema";
 import type { Asks, EngineRequest, EngineResponse, ModuleName } from "../../base/bridge/ask";
 import { readSync, writeSync } from "node:fs";
+import { Refused } from "../../model/engine/failures";
 
 const [input, output, newline] = [0, 1, 10];
 const encoder = new TextEncoder(), decoder = new TextDecoder(), buffer = new Uint8Array(1 << 16);
@@ -53,7 +54,7 @@ export class Told {
     return {
       ask<R extends EngineRequest>(module: ModuleName, request: R): Promise<EngineResponse<R>> {
         const answer = JSON.parse(answerTo(module, request)) as { error?: Refusal };
-        if (answer.error) throw new Error(`line ${answer.error.line}: ${answer.error.text}`);
+        if (answer.error) throw new Refused({ ...answer.error, text: `line ${answer.error.line}: ${answer.error.text}` });
         return Promise.resolve(answer as EngineResponse<R>);
       },
     };
