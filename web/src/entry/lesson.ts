@@ -11,7 +11,6 @@ import { Prediction } from "../pages/lesson/predict";
 import { printFirstFrames } from "../pages/lesson/print-frames";
 import { Question } from "../pages/lesson/question";
 import { recordOf } from "../pages/lesson/record";
-import { serveVaried } from "../pages/lesson/vary";
 
 /** Selects figures that start behind a curtain. */
 const curtained = "quorum-lab[curtain][among]";
@@ -65,7 +64,7 @@ function serveLesson(article: HTMLElement): void {
   printFirstFrames(article);
   serveLinks(article);
   serveActs(article);
-  serveVaried(article);
+  if (article.querySelector("[data-bind]")) void import("../pages/lesson/vary").then(({ serveVaried }) => serveVaried(article));
   if (article.querySelector("[data-count]")) void import("../pages/lesson/tally").then(({ serveTallies }) => serveTallies(article));
   // Loaded on demand, since few lessons use these.
   if (article.querySelector("form[data-draws]")) void import("../pages/lesson/draws").then(({ serveDraws }) => serveDraws(article, record));

@@ -3,7 +3,7 @@
 import type { Challenge } from "../../base/bridge/schema";
 import { fill, h, setAttr } from "../../base/dom/dom";
 import { icon } from "../../drawing/draw/icon";
-import { say } from "./words";
+import { say } from "./words-on-demand";
 
 /** The verbs that have no menu: they are used in a node's inbox, or with a slider. */
 const menuless: ReadonlySet<string> = new Set(["deliver", "fire", "manual", "set"]);

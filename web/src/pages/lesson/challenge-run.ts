@@ -15,7 +15,7 @@ import { keepInView } from "./keep-in-view";
 import { Pauses } from "./pauses";
 import type { Settings } from "./settings";
 import type { LessonAttempt } from "./stored-attempts";
-import { say } from "./words";
+import { say } from "./words-on-demand";
 import * as Say from "../../base/words/challenge-run";
 import { Words } from "../../base/words/challenge-run";
 import { time } from "../../base/words/numbers";

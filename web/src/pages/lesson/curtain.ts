@@ -7,7 +7,7 @@ import type { Conductor } from "../../assembly/element/conductor";
 import { number } from "../../base/words/numbers";
 import { alive, attend, onceAlive, type Lab } from "./figures";
 import type { Notes } from "../page/kept";
-import { say } from "./words";
+import { say } from "./words-on-demand";
 
 export class Curtain {
   readonly #place = h("div", { class: "ql-acts ql-curtain", slot: "acts" });

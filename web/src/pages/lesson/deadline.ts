@@ -3,7 +3,7 @@
 import type { Challenge } from "../../base/bridge/schema";
 import { h, setText } from "../../base/dom/dom";
 import { time } from "../../base/words/numbers";
-import { say } from "./words";
+import { say } from "./words-on-demand";
 
 /** The largest round duration (1, 2 or 5 times a power of ten, and at least 1 ms) that fits ten times into a span, in microseconds. */
 function roundTenth(span: number): number {

@@ -7,7 +7,7 @@ import { icon } from "../../drawing/draw/icon";
 import { attend } from "./figures";
 import { Options } from "./options";
 import type { AttemptRecord } from "./record";
-import { say } from "./words";
+import { say } from "./words-on-demand";
 
 /** How long it may draw without letting the page do anything else, in milliseconds. */
 const turn = 8;

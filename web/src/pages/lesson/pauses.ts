@@ -4,7 +4,7 @@
 import { h, setText } from "../../base/dom/dom";
 import type { Conductor } from "../../assembly/element/conductor";
 import { parseMoment } from "../../model/engine/time";
-import { say } from "./words";
+import { say } from "./words-on-demand";
 
 export class Pauses {
   readonly element = h("p", { class: "ql-paused", slot: "acts", role: "status" });

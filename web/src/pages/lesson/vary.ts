@@ -22,6 +22,9 @@ export function bound(text: string, { before, was, after }: Bind, value: string)
   return text.slice(0, at) + before + value + after + text.slice(at + piece.length);
 }
 
+const isMoved = (input: HTMLInputElement): boolean =>
+  input.type === "checkbox" ? input.checked !== input.defaultChecked : Number(input.value) !== Number(input.defaultValue);
+
 class Control {
   readonly #output: HTMLOutputElement | null;
   readonly bind: Bind | undefined;
@@ -49,7 +52,7 @@ class Control {
   /** Back to where the page has it. */
   reset(): void {
     const { input } = this;
-    if (input.value === input.defaultValue && input.checked === input.defaultChecked) return;
+    if (!isMoved(input)) return;
     input.value = input.defaultValue;
     input.checked = input.defaultChecked;
     this.#tell();
@@ -72,6 +75,8 @@ class Varied {
 
   constructor(private readonly lab: Lab, inputs: readonly HTMLInputElement[]) {
     this.#controls = inputs.map((input) => new Control(input, () => this.#moved()));
+    // The reader may have been faster than this script.
+    if (inputs.some(isMoved)) this.#moved();
     // A control in the text can be far from an inline figure. The page moves only once the pointer has let go.
     for (const input of inputs.filter((one) => !lab.contains(one))) {
       input.closest("label")?.addEventListener("click", ({ detail: clicks }) => {

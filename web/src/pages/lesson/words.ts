@@ -1,4 +1,4 @@
-// Every word that the script of a lesson says, in one place, so that another language is another catalogue. A name in braces
+// The words of a lesson's first script; words-on-demand.ts has the others. Another language is another catalogue. A name in braces
 // is a placeholder; a sentence that counts has a form for one and one for others, chosen by its placeholder {n}.
 
 import { parseMoment } from "../../model/engine/time";
@@ -9,7 +9,7 @@ interface Plural {
   readonly other: string;
 }
 
-const english = {
+export const english = {
   glossary: "Glossary",
   steps: "Steps",
   stepOf: "Step {step} of {of}",
@@ -51,39 +51,8 @@ const english = {
   startAgain: "Start over",
   backToText: "Back to the text",
 
-  curtained: "You see only what the client sees. Which of these happened?",
-  guessedSo: "The answer: {what}, as you guessed.",
-  guessedOther: "The answer: {what}. You guessed: {guess}.",
-  drawn: "seed {seed}",
-  again: "Try a new seed",
-  same: "Replay this seed",
-  counted: { one: "{right} of {n} guess correct; random guessing would average {chance}.", other: "{right} of {n} guesses correct; random guessing would average {chance}." },
-
-  draw: "Run {n} trials",
-  drawing: "Running with seed {seed}…",
-  drew: "Seed {seed}. A different seed gives a different result.",
-
-  yourRun: "Your run.",
   start: "Start",
   goal: "Goal",
-  left: "{left} left",
-  usedUp: "none left",
-  all: "Total",
-  actions: { one: "{n} action so far", other: "{n} actions so far" },
-  par: { one: "the best known solution uses {n}", other: "the best known solution uses {n}" },
-  locked: "{nodes}: off limits",
-  paused: "Paused: {reason}.",
-  pausedForHint: "Paused where the sample solution acts.",
-  pausesAhead: "Play pauses whenever something new happens.",
-  deadline: "Ends at {at} ({left} left).",
-  wait: "Wait {time}",
-  stillHere: "That is from a replay to the end; the figure is still where you left it.",
-  timeUp: "The run is over.",
-  judge: "Run to the end",
-  judging: "Replaying your actions to the end…",
-  reached: "Goal reached at {at}, confirmed by a replay.",
-  missed: "Goal not reached.",
-  seeNearest: "See the closest point",
   cant: "It can’t be done",
   proved: "Correct: no run under these rules reaches the goal.",
   notProved: "It can be done. Here is the shortest known solution.",
@@ -95,21 +64,20 @@ const english = {
   figureMissing: "The challenge didn’t load. Check your connection, and reload the page.",
 } as const satisfies Record<string, string | Plural>;
 
-type Catalogue = typeof english;
-export type Word = keyof Catalogue;
-
 type Names<S> = S extends `${string}{${infer N}}${infer Rest}` ? N | Names<Rest> : never;
-type NamesOf<W extends Word> = Catalogue[W] extends Plural ? Names<Catalogue[W]["one"] | Catalogue[W]["other"]> | "n" : Names<Catalogue[W]>;
-type Values<W extends Word> = [NamesOf<W>] extends [never] ? [] : [values: Record<NamesOf<W>, string | number>];
+type NamesOf<E> = E extends Plural ? Names<E["one"] | E["other"]> | "n" : Names<E>;
+type Values<E> = [NamesOf<E>] extends [never] ? [] : [values: Record<NamesOf<E>, string | number>];
 
 const written = (value: string | number): string => (typeof value === "number" ? number(value, 1) : value);
 
-/** A sentence of the catalogue, its placeholders filled. */
-export function say<W extends Word>(word: W, ...[values]: Values<W>): string {
-  const entry: string | Plural = english[word], given: Readonly<Record<string, string | number>> = values ?? {};
+/** Returns a function that gives a sentence of a catalogue, with its placeholders filled. */
+export const sayerOf = <const C extends Record<keyof C, string | Plural>>(catalogue: C) => <W extends keyof C>(word: W, ...[values]: Values<C[W]>): string => {
+  const entry: string | Plural = catalogue[word], given: Readonly<Record<string, string | number>> = values ?? {};
   const sentence = typeof entry === "string" ? entry : Number(given["n"]) === 1 ? entry.one : entry.other;
   return sentence.replace(/\{(\w+)\}/g, (_, name: string) => written(given[name] ?? ""));
-}
+};
+
+export const say = sayerOf(english);
 
 /** "2.18 s" for "2186.745ms#1", and "12 min 31 s" for "751032.868ms": a moment as it is told. */
 export function told(at: string): string {

@@ -1,0 +1,36 @@
+// The words of the parts that a lesson loads on demand: curtains, trials and attempts at a challenge.
+
+import { english, sayerOf } from "./words";
+
+export const say = sayerOf({
+  ...english,
+  curtained: "You see only what the client sees. Which of these happened?",
+  guessedSo: "The answer: {what}, as you guessed.",
+  guessedOther: "The answer: {what}. You guessed: {guess}.",
+  drawn: "seed {seed}",
+  again: "Try a new seed",
+  same: "Replay this seed",
+  counted: { one: "{right} of {n} guess correct; random guessing would average {chance}.", other: "{right} of {n} guesses correct; random guessing would average {chance}." },
+  draw: "Run {n} trials",
+  drawing: "Running with seed {seed}…",
+  drew: "Seed {seed}. A different seed gives a different result.",
+  yourRun: "Your run.",
+  left: "{left} left",
+  usedUp: "none left",
+  all: "Total",
+  actions: { one: "{n} action so far", other: "{n} actions so far" },
+  par: { one: "the best known solution uses {n}", other: "the best known solution uses {n}" },
+  locked: "{nodes}: off limits",
+  paused: "Paused: {reason}.",
+  pausedForHint: "Paused where the sample solution acts.",
+  pausesAhead: "Play pauses whenever something new happens.",
+  deadline: "Ends at {at} ({left} left).",
+  wait: "Wait {time}",
+  stillHere: "That is from a replay to the end; the figure is still where you left it.",
+  timeUp: "The run is over.",
+  judge: "Run to the end",
+  judging: "Replaying your actions to the end…",
+  reached: "Goal reached at {at}, confirmed by a replay.",
+  missed: "Goal not reached.",
+  seeNearest: "See the closest point",
+});
