@@ -187,7 +187,7 @@ func (w *classWalk) missStep() {
 
 func (w *classWalk) respondTo(label string) {
 	if label == "Start poll" {
-		w.vote("Asked n3, and kept waiting", "Aborted, because it received no Commit")
+		w.vote("Asked Bob’s bank, and kept waiting", "Aborted, because no one told it to commit")
 	}
 }
 

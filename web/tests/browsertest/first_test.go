@@ -23,7 +23,7 @@ func TestTheFirstFrameStandsInThePageUntilTheFigureThatShowsTheSameIsAlive(t *te
 	requireRelease(t)
 	framed := []sight{readingLaptop, readingPhone}
 	for i, size := range []sight{desktop, phone} {
-		for _, path := range []string{"/embed", "/lessons/two-phase-commit", "/embed/raft/leader-crash"} {
+		for _, path := range []string{"/embed", "/lessons/quorums", "/embed/raft/leader-crash"} {
 			s := size
 			if strings.HasPrefix(path, "/lessons/") { // a frame follows the window's size, and is prerendered for these
 				s.width, s.height = framed[i].width, framed[i].height
@@ -57,7 +57,7 @@ func TestWithoutScriptsAFigureIsItsFirstFrameInPictureAndWords(t *testing.T) {
 	requireRelease(t)
 	p := open(t, "/healthz", desktop).unsettled() // settled() needs timers
 	call(p, emulation.SetScriptExecutionDisabled, emulation.SetScriptExecutionDisabledParams{Value: true})
-	for _, path := range []string{"/", "/play/raft/leader-crash", "/lessons/elections"} {
+	for _, path := range []string{"/", "/play/raft/leader-crash", "/lessons/regions"} {
 		p.do(chromedp.Navigate(site + path))
 		p.must("one picture of the figure is in sight", `[...document.querySelector('quorum-lab').querySelectorAll('ql-first .cluster svg')].filter(s => s.checkVisibility() && s.getBoundingClientRect().height > 200).length === 1`)
 		p.must("its nodes are there in words", `/n1, /.test(document.querySelector('.ql-told-first, .at-pause ul').innerText)`)
