@@ -13,6 +13,9 @@ type Lesson struct {
 	Text    string   // all else that it says, likewise
 	Shows   Sight    // what its first figure shows
 
+	// Protocol is the one that its front matter names. Most of its figures may run a simpler one.
+	Protocol string
+
 	// Custom marks a teacher's lesson. It may have the ID of a built-in lesson that it replaces, so tables of built-in IDs don't apply.
 	Custom bool
 }

@@ -18,7 +18,7 @@ func pathOf(c *lesson.Course) []catalog.Lesson {
 	var path []catalog.Lesson
 	for _, l := range c.Lessons() {
 		stop := catalog.Lesson{ID: l.ID, Name: l.Name(), Title: l.Head.Title.Source, Part: catalog.PartTitle(l.Head.Part.Source), Minutes: l.Head.Minutes,
-			Kills: lesson.Plain(l.Head.Kills.Source), Text: prose(l), Shows: sightOf(l), Custom: l.Custom}
+			Kills: lesson.Plain(l.Head.Kills.Source), Text: prose(l), Shows: sightOf(l), Protocol: l.Head.Protocol.Source, Custom: l.Custom}
 		for _, q := range l.Head.Asked {
 			stop.Asked = append(stop.Asked, q.Source)
 		}

@@ -56,7 +56,7 @@ func TestEverySystemLinksToItsLessonsLabsAndQuestions(t *testing.T) {
 	// Each list begins like this. "" means that the list is empty.
 	for name, want := range map[string]struct{ lesson, lab, interview string }{
 		"raft":        {"elections replicated-log commit-is-a-promise", "raft-election raft-log", "con-2"},
-		"raft-small":  {"commit-is-a-promise", "raft-election raft-log", "con-1"},
+		"raft-small":  {"elections replicated-log commit-is-a-promise", "raft-election raft-log", "con-1"},
 		"twophase":    {"two-phase-commit commit-or-saga", "two-phase-commit", "tx-1 tx-2"},
 		"threephase":  {"three-phase-commit", "two-phase-commit", "tx-1"},
 		"saga":        {"saga-orchestrated saga-choreographed commit-or-saga", "two-phase-commit", "tx-3"},

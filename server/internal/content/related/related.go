@@ -29,12 +29,12 @@ func Lessons(c *catalog.Catalog, path []catalog.Lesson, p catalog.Protocol) []ca
 }
 
 // subjectOf returns the IDs of the lessons that are about a protocol: at least half of their figures run it, or one does
-// and their name has the protocol's.
+// and their front matter or their name has the protocol's name.
 func subjectOf(c *catalog.Catalog, path []catalog.Lesson, p catalog.Protocol) map[string]bool {
 	all, run, about := perLesson(c.Scenarios()), perLesson(c.Figures(p.Name)), map[string]bool{}
 	for _, l := range path {
 		n := run[l.ID]
-		about[l.ID] = n > 0 && (2*n >= all[l.ID] || names(l.Name, p)) || p.Nearest(l)
+		about[l.ID] = n > 0 && (2*n >= all[l.ID] || l.Protocol == p.Name || names(l.Name, p)) || p.Nearest(l)
 	}
 	return about
 }
