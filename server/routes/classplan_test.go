@@ -62,7 +62,7 @@ func TestAPlayedRunEndsAsItsPollsAnswerSays(t *testing.T) {
 	for _, l := range toldCourse(t).Lessons() {
 		plan := s.planOf(l)
 		for _, q := range l.Predictions() {
-			if f, _ := l.Figure(q.Figure.Source); f.Curtain != nil {
+			if f, _ := l.Figure(q.Figure.Source); f.Curtain != nil || !q.Counts() {
 				continue
 			}
 			t.Run(l.ID+"/"+q.Figure.Source, func(t *testing.T) {

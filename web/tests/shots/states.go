@@ -179,12 +179,12 @@ func figures(scenarios []string) []state {
 
 // lesson is what a lesson looks like while one works in it.
 func lesson() []state {
-	first := `const f = document.querySelector('form.ql-predict'); f.scrollIntoView(); await until(() => document.querySelector('quorum-lab').shadowRoot?.querySelector('.lab.alive'));`
+	first := `const f = document.querySelector('form.ql-predict:has([data-saw] input)'); f.scrollIntoView(); await until(() => document.querySelector('#fig-two-leaders quorum-lab').shadowRoot?.querySelector('.lab.alive'));`
 	return []state{
 		{name: "lesson-predict", path: "/lessons/elections", steps: []string{first}},
-		{name: "lesson-predicted", path: "/lessons/elections", steps: []string{first, `const f = document.querySelector('form.ql-predict'); f.querySelector('[data-ask] input').click(); await rest(200); [...f.querySelectorAll('button')].find(b => b.textContent.trim() === 'Run it').click();
+		{name: "lesson-predicted", path: "/lessons/elections", steps: []string{first, `const f = document.querySelector('form.ql-predict:has([data-saw] input)'); f.querySelector('[data-ask] input').click(); await rest(200); [...f.querySelectorAll('button')].find(b => b.textContent.trim() === 'Run it').click();
 			await until(() => f.querySelector('[data-saw]').checkVisibility()); f.querySelector('[data-saw]').scrollIntoView({block: 'center'}); await rest(300)`}},
-		{name: "lesson-answered", path: "/lessons/elections", steps: []string{first, `const f = document.querySelector('form.ql-predict'); f.querySelector('[data-ask] input').click(); await rest(200); [...f.querySelectorAll('button')].find(b => b.textContent.trim() === 'Run it').click();
+		{name: "lesson-answered", path: "/lessons/elections", steps: []string{first, `const f = document.querySelector('form.ql-predict:has([data-saw] input)'); f.querySelector('[data-ask] input').click(); await rest(200); [...f.querySelectorAll('button')].find(b => b.textContent.trim() === 'Run it').click();
 			await until(() => f.querySelector('[data-saw]').checkVisibility()); f.querySelector('[data-saw] input').click(); await rest(800); f.scrollIntoView()`}},
 		{name: "lesson-against", path: "/lessons/commit-or-saga", steps: []string{awake, `const l = document.querySelector('quorum-lab'), r = l.shadowRoot; l.scrollIntoView(); await until(() => r.querySelector('.lab.alive') && r.querySelector('.compares')?.checkVisibility()); r.querySelector('.compares').click();
 			await until(() => r.querySelector('.costs td')); r.querySelector('.costs').scrollIntoView({block: 'end'}); await rest(600)`}},
