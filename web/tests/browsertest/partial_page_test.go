@@ -17,7 +17,7 @@ func TestNothingMovesWhereAPageArrivesInPieces(t *testing.T) {
 	requireRelease(t)
 	for path, marks := range map[string][]string{
 		"/play/raft/leader-crash": {`data-opens="share"`, `class="narr`, `class="st `, `class="ql-transport`, `</ql-first>`},
-		"/lessons/elections":      {`href="/play"`, `class="ql-site-end`, `class="scoreboard`, `class="narr`, `class="ql-ctl bar`, `</ql-first>`, ` data-step=`},
+		"/lessons/health-checks":  {`href="/play"`, `class="ql-site-end`, `class="scoreboard`, `class="narr`, `class="ql-ctl bar`, `</ql-first>`, ` data-step=`},
 	} {
 		for _, size := range []sight{desktop, phone} {
 			size.allow = ".wasm was preloaded using link preload but not used" // the page is served without its scripts

@@ -20,7 +20,7 @@ func TestAPastThatGivesAwayAPredictionIsHiddenUntilItIsAnswered(t *testing.T) {
 	t.Parallel()
 	p := lessonFigure(t, "paxos", "interrupted")
 	const spoken = `$in(name1, '.spoken tbody')[0].textContent`
-	p.until("screen readers get only the latest events", spoken+`.includes('n5 promises ballot 2') && !`+spoken+`.includes('is chosen')`)
+	p.until("screen readers get only the latest events", spoken+`.includes('Erin promises ballot 2') && !`+spoken+`.includes('is chosen')`)
 	p.run(`window.asked = led(name1).event`)
 	p.click(`press(name1, 'Step back')`)
 	p.until("it says why it stays", `$in(name1, '.notice')[0].innerText.includes('until you make a prediction')`)
@@ -31,11 +31,12 @@ func TestAPastThatGivesAwayAPredictionIsHiddenUntilItIsAnswered(t *testing.T) {
 	p.run(`on(name1).figure.seek(40000)`)
 	p.must("nor does scrubbing", `led(name1).event === asked && led(name1).time === 65000`)
 
-	p.click(`option1(form('.ql-predict'), 'C').closest('label')`)
-	p.click(`does(form('.ql-predict'), 'Run it')`)
-	p.until("it asks what was seen", `saw('A').checkVisibility()`)
-	p.click(`saw('A').closest('label')`)
-	p.click(`document.querySelector('[data-explains] a[data-moment="40ms"]')`)
+	p.run(`window.asking = form('.ql-predict[data-figure=interrupted]'); window.seenA = asking.querySelector('[data-saw] input[value=A]')`)
+	p.click(`option1(asking, 'C').closest('label')`)
+	p.click(`does(asking, 'Run it')`)
+	p.until("it asks what was seen", `seenA.checkVisibility()`)
+	p.click(`seenA.closest('label')`)
+	p.click(`document.querySelector('[data-explains] a[data-figure=interrupted][data-moment="40ms"]')`)
 	p.until("the explanation can show the past", `led(name1).time === 40000 && `+spoken+`.includes('foo is chosen')`)
 }
 

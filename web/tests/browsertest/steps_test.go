@@ -13,35 +13,39 @@ func TestScrollingLeadsAFigureUntilTheReaderTakesOver(t *testing.T) {
 	t.Parallel()
 	p := open(t, "/lessons/elections", sight{width: 1366, height: 768, theme: "light"})
 	p.kit().FollowElection()
-	p.run(lessonHelpers + `; window.announced = () => $in(first, '[role=log]')[0].textContent; await readStep(first, 2); window.y = scrollY`)
-	p.until("the next step follows", `led(first).time === 228465 && $in(first, '.narr')[0].innerText.includes('n4 becomes leader')`)
+	p.run(lessonHelpers + `; window.announced = () => $in(first, '[role=log]')[0].textContent; await readStep(first, 0)`)
+	p.until("the previous step follows", `led(first).time === 228465 && currentStep(first) === 0`)
+	p.run(`await readStep(first, 1); window.y = scrollY`)
+	p.until("the next step follows", `led(first).time === 422195 && currentStep(first) === 1`)
 	p.must("scrolling announces nothing, and moves neither the page nor the focus",
-		`!announced().includes('n4 becomes leader') && scrollY === y && document.activeElement === document.body`)
-	p.must("the figure shows only what it lists", `$in(first, '.scoreboard > div').length === 1 && !$in(first, '.cluster')[0].textContent.includes('Logs')`)
-	p.run(`stepsOf(first)[2].querySelector('a[data-moment]').focus()`)
+		`!announced().includes('gets a response') && scrollY === y && document.activeElement === document.body`)
+	p.must("the figure shows only what it lists", `$in(first, '.scoreboard > div').length === 0 && !$in(first, '.cluster')[0].textContent.includes('Logs')`)
+	p.run(`stepsOf(first)[1].querySelector('a[data-moment]').focus()`)
 	p.press(kb.Enter)
-	p.until("activating the step announces it", `announced().includes('n4 becomes leader')`)
+	p.until("activating the step announces it", `announced().includes('gets a response')`)
 
-	p.click(`press(first, 'Step back')`)
-	p.until("the reader has the figure", `currentStep(first) < 0 && led(first).time < 228465`)
-	p.run(`window.left = led(first).event; await readStep(first, 0)`)
+	p.run(`press(first, 'Step back').focus({preventScroll: true})`) // p.click would scroll to another step
+	p.press(kb.Enter)
+	p.until("the reader has the figure", `currentStep(first) < 0 && led(first).time < 422195`)
+	p.run(`window.left = led(first).event; await scrollRests(); await readStep(first, 0); await scrollRests()`)
 	p.must("scrolling leaves it alone", `led(first).event === left`)
-	p.click(`does(on(first), 'Follow the text')`)
+	p.run(`does(on(first), 'Follow the text').focus({preventScroll: true})`)
+	p.press(kb.Enter)
 	p.until("it follows again", `currentStep(first) >= 0`)
 
-	p.run(`window.second = 'split-vote'; await readStep(second, 0)`)
-	p.until("the second figure follows", `isLive(second) && currentStep(second) === 0`)
+	p.run(`window.second = 'split-vote'; await readStep(second, 2)`)
+	p.until("the second figure follows", `isLive(second) && currentStep(second) === 2`)
 	p.run(`window.slider = spreadOf(second).querySelector('[type=range]'); slider.value = 150; slider.dispatchEvent(new Event('input'))`)
 	p.until("a slider changes the run", `!led(second).brought`)
-	p.run(`await readStep(second, 1)`)
+	p.run(`await scrollRests(); await readStep(second, 1); await scrollRests()`)
 	p.must("scrolling doesn't undo that", `slider.value === '150' && !led(second).brought`)
 	p.run(`const restoring = led(second).follow('1ms', {glides: false});
 		slider.value = 200; slider.dispatchEvent(new Event('input')); await restoring; window.overtaken = led(second).brought`)
 	p.until("a slider wins over a step that is still loading", `!overtaken && slider.value === '200' && led(second).text.includes('200ms')`)
 
-	p.run(`window.third = 'two-leaders'; await readAt(third, form('.ql-predict'))`)
+	p.run(`window.third = 'two-leaders'; window.asking = form('.ql-predict[data-figure=two-leaders]'); await readAt(third, asking)`)
 	p.until("the third figure is live", `isLive(third)`)
-	p.run(`await readAt(third, form('.ql-predict').querySelector('[data-controls]'))`)
+	p.run(`await readAt(third, asking.querySelector('[data-controls]'))`)
 	p.must("a prediction stays closed", `led(third).time === 18413 &&
 		on(third).querySelectorAll('.ql-rail li').length === stepsOf(third).filter(s => !s.closest('.ql-explain')).length`)
 
@@ -51,25 +55,40 @@ func TestScrollingLeadsAFigureUntilTheReaderTakesOver(t *testing.T) {
 		spreadOf(first).querySelector('ql-first').checkVisibility() && !on(first).checkVisibility()`)
 }
 
+func TestAFigureThatFollowsShowsTheNarrationAndCountersThatItLists(t *testing.T) {
+	t.Parallel()
+	p := open(t, "/lessons/calls-and-timeouts", readingLaptop)
+	p.run(lessonHelpers + testkit.StepHelpers + `window.one = 'key'; await readStep(one, 0)`)
+	p.until("the figure is live", `isLive(one)`)
+	p.run(`stepsOf(one)[0].querySelector('a[data-moment]').click()`)
+	p.until("a click shows the first step", `led(one).time === 600000`)
+	p.run(`await scrollRests(); await readStep(one, 2)`)
+	p.until("the narration follows", `led(one).time === 908831 && $in(one, '.narr')[0].innerText.includes('recognizes the idempotency key')`)
+
+	p = open(t, "/lessons/health-checks", readingLaptop)
+	p.run(lessonHelpers + testkit.StepHelpers + `await readStep('dies', 0)`)
+	p.until("only the listed counter shows", `isLive('dies') && $in('dies', '.scoreboard > div').length === 1`)
+}
+
 func TestAFigureOnTopOfAPhoneFollowsAnActionAndCoversNoFocus(t *testing.T) {
 	t.Parallel()
-	p := open(t, "/lessons/elections", readingPhone)
-	p.run(lessonHelpers + testkit.StepHelpers + `window.first = 'leader-crash'; await readStep(first, 0)`)
+	p := open(t, "/lessons/paxos", readingPhone)
+	p.run(lessonHelpers + testkit.StepHelpers + `window.first = 'one-value'; await readStep(first, 0)`)
 	p.until("the figure is live", `isLive(first)`)
 	p.run(`spreadOf(first).querySelector('[data-act]').click()`)
-	p.until("the run plays on after the crash", `led(first).time > 35413`)
-	p.run(`led(first).pause(); await readAt(first, spreadOf(first).querySelector('[data-act]').parentElement)`)
+	p.until("the run plays on after the crash", `led(first).time > 5000`)
+	p.run(`led(first).pause(); await scrollRests(); await readAt(first, spreadOf(first).querySelector('[data-act]').parentElement); await scrollRests()`)
 	p.must("the crash stays until a step describes it", `!led(first).unchanged`)
 	p.run(`await readStep(first, 1)`)
-	p.until("the steps follow the action that the text asked for", `currentStep(first) === 1 && led(first).time === 225102`)
+	p.until("the steps follow the action that the text asked for", `currentStep(first) === 1 && led(first).time === 30000`)
 	p.run(`on(first).querySelector('[aria-label="Next step"]').click()`)
 	p.until("Next step brings the text along", `currentStep(first) === 2 &&
 		(r => r.top > on(first).offsetHeight && r.bottom < innerHeight)(stepsOf(first)[2].getBoundingClientRect())`)
 	p.run(`spreadOf(first).querySelector('[data-act]').focus({preventScroll: true})`)
 	p.press(kb.Tab)
 	p.until("the focus is below the figure", `document.activeElement.getBoundingClientRect().top >= on(first).getBoundingClientRect().bottom`)
-	p.run(`await led(first).show('34ms', {branch: 'main'}); await led(first).act('crash n2'); spreadOf(first).querySelector('[data-act]').click()`)
-	p.until("the reader keeps a run that has another change too", `led(first).time > 35413 && does(on(first), 'Follow the text')?.checkVisibility()`)
+	p.run(`await led(first).show('4ms', {branch: 'main'}); await led(first).act('crash n2'); spreadOf(first).querySelector('[data-act]').click()`)
+	p.until("the reader keeps a run that has another change too", `led(first).time > 5000 && does(on(first), 'Follow the text')?.checkVisibility()`)
 	p.run(`led(first).pause(); does(on(first), 'Hide').click()`)
 	p.must("Hide leaves only the controls", `on(first).offsetHeight < 50 && does(on(first), 'Show figure')`)
 }
@@ -77,10 +96,10 @@ func TestAFigureOnTopOfAPhoneFollowsAnActionAndCoversNoFocus(t *testing.T) {
 func TestTheActionThatStepsWaitForIsRepeatedUnderTheFigure(t *testing.T) {
 	t.Parallel()
 	p := open(t, "/lessons/elections", readingLaptop)
-	p.run(lessonHelpers + testkit.StepHelpers + `window.first = 'leader-crash'; await readStep(first, 2)`)
-	p.until("the button is there", `isLive(first) && does(on(first), 'Crash n1')`)
-	p.run(`does(on(first), 'Crash n1').click()`)
-	p.until("it shows the step being read", `currentStep(first) === 2 && led(first).time === 228465`)
+	p.run(lessonHelpers + testkit.StepHelpers + `window.first = 'leader-crash'; await readStep(first, 1)`)
+	p.until("the button is there", `isLive(first) && does(on(first), 'Crash the leader')`)
+	p.run(`does(on(first), 'Crash the leader').click()`)
+	p.until("it shows the step being read", `currentStep(first) === 1 && led(first).time === 422195`)
 }
 
 func TestAButtonThatRewindsToItsMessageKeepsTheReadersSwitch(t *testing.T) {
@@ -99,12 +118,12 @@ func TestAButtonThatRewindsToItsMessageKeepsTheReadersSwitch(t *testing.T) {
 
 func TestAComparisonShowsOnlyWhatItsFigureDoes(t *testing.T) {
 	t.Parallel()
-	p := open(t, "/lessons/two-phase-commit", readingPhone)
-	p.run(lessonHelpers + testkit.StepHelpers + `window.one = 'two-pasts'; await readStep(one, 0)`)
+	p := open(t, "/lessons/commit-or-saga", readingPhone)
+	p.run(lessonHelpers + testkit.StepHelpers + `window.one = 'full-commit'; await readStep(one, 0)`)
 	p.until("the figure is live", `isLive(one)`)
 	p.run(`$in(one, '.compares')[0].click()`)
 	p.until("both runs are drawn", `$in(one, '.half .cluster:has(.sg-card)').length === 2`)
-	p.must("nothing is added", `!$in(one, '.half :is(.scoreboard, .st)').length && !$in(one, '.halves')[0].textContent.includes('alice pays')`)
+	p.must("nothing is added", `!$in(one, '.half :is(.scoreboard, .st)').length && !/Transaction o1|card −40/.test($in(one, '.halves')[0].textContent)`)
 	p.until("both fit the screen", `$in(one, '.halves')[0].offsetHeight + $in(one, '.ql-ctl.bar')[0].offsetHeight < innerHeight`)
 }
 

@@ -13,17 +13,24 @@ const StepHelpers = `
 		scrollBy({top: element.getBoundingClientRect().top - (top + 0.4 * (innerHeight - top)) + 12, behavior: 'instant'});
 		for (let i = 0; i < 2; i++) await new Promise(requestAnimationFrame); // the scroll event comes with the next frame
 	};
+	// A figure ignores scrolling that runs on from a click, so a test waits for this between the two.
+	window.scrollRests = () => new Promise(done => {
+		let timer;
+		const restart = () => { clearTimeout(timer); timer = setTimeout(() => { removeEventListener('scroll', restart); done() }, 150) };
+		addEventListener('scroll', restart);
+		restart();
+	});
 	window.readStep = (name, i) => readAt(name, stepsOf(name)[i]);`
 
-// FollowElection checks, on the page of the elections lesson, that the first figure stays in view and follows the text.
+// FollowElection checks, on the page of the elections lesson, that the figure leader-crash stays in view and follows the text.
 func (p Page) FollowElection() {
 	p.Helper()
 	p.Run(StepHelpers + `window.first = 'leader-crash'; await readStep(first, 0)`)
 	p.Until("the figure is live", `isLive(first)`)
-	p.Until("its steps wait for the crash", `pinned(first).querySelector('.ql-rail').innerText.includes('Crash n1') && currentStep(first) < 0`)
+	p.Until("its steps wait for the crash", `pinned(first).querySelector('.ql-rail').innerText.includes('Crash the leader') && currentStep(first) < 0`)
 	p.Run(`stepsOf(first)[0].querySelector('a[data-moment]').click()`)
-	p.Until("a click shows the first step", `pinned(first).conductor.time === 197092 && currentStep(first) === 0`)
-	p.Run(`await readStep(first, 1)`)
-	p.Until("scrolling shows the second", `pinned(first).conductor.time === 225102 && currentStep(first) === 1`)
+	p.Until("a click shows the first step", `pinned(first).conductor.time === 228465 && currentStep(first) === 0`)
+	p.Run(`await scrollRests(); await readStep(first, 1)`)
+	p.Until("scrolling shows the second", `pinned(first).conductor.time === 422195 && currentStep(first) === 1`)
 	p.Must("the whole figure is in the window", `isWhole(first)`)
 }
