@@ -17,7 +17,7 @@ const visibilityHelpers = `
 
 func TestALessonsFigureAndItsControlsFitOnOnePhoneScreen(t *testing.T) {
 	t.Parallel()
-	for _, path := range []string{"/lessons/calls-and-timeouts", "/lessons/event-sourcing"} { // their figures have narration
+	for _, path := range []string{"/lessons/calls-and-timeouts", "/lessons/impossibility"} { // their figures have narration
 		p := open(t, path, inLockstep(sight{width: 390, height: 844, theme: "light", safari: true}))
 		p.run(visibilityHelpers + `; await customElements.whenDefined('quorum-lab')`)
 		seen := func(what string) {
