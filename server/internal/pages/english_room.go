@@ -103,8 +103,8 @@ func englishTeach() TeachWords {
 				From: 62, To: 80, Heading: "The coordinator crashes", Lesson: "two-phase-commit", Part: "fig-coordinator-gone", Opens: "lesson/two-phase-commit/coordinator-gone", At: "25.379ms",
 				Class: "predicts what Alice’s bank can do while the coordinator is down. Then it watches the run, and discusses why the bank can neither commit nor abort.",
 				Ask: Question{
-					Text: "The coordinator stays down. What will Alice’s bank have done after 10 seconds?", Right: 3,
-					Options: []string{"Aborted: it never received a commit", "Committed: both participants voted yes", "Asked Bob’s bank, then kept waiting", "Asked Bob’s bank, then followed their two votes"},
+					Text: "The coordinator stays down. What does Alice’s bank do?", Right: 3,
+					Options: []string{"Aborts: it never received a commit", "Commits: both banks voted yes", "Asks Bob’s bank, then waits", "Asks Bob’s bank, then commits"},
 					Whys: []string{
 						"After voting yes, it can’t abort on its own: the coordinator may have decided to commit.",
 						"Only the coordinator decides. It may have timed out waiting for a vote and decided to abort.",

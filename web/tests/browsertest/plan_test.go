@@ -29,7 +29,7 @@ func TestAClassIsTaughtByThePlanOfThePageForTeachers(t *testing.T) {
 	teacher.takeStep("Close poll and play the answer")
 	ana.until("the run answers", `lab?.room?.questions.at(-1)?.is === 'shown' && lab.room.view?.frame.nodes.find(n => n.id === 'n1').status === 'follower'`)
 
-	asks("The coordinator crashes", "The coordinator stays down. What will Alice’s bank have done after 10 seconds?", "Asked Bob’s bank, then kept waiting")
+	asks("The coordinator crashes", "The coordinator stays down. What does Alice’s bank do?", "Asks Bob’s bank, then waits")
 	ana.until("the whole stage is above the poll", `location.pathname === '/play/twophase' && lab?.room?.view && document.querySelector('.ql-opt')?.checkVisibility() &&
 		$('.cluster').getBoundingClientRect().bottom <= document.querySelector('.ql-drawer').getBoundingClientRect().top + 1`)
 	teacher.takeStep("Close poll and play the answer")

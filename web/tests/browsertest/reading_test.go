@@ -43,7 +43,7 @@ func TestAFinishedRunReplaysFromTheStartAndExplanationsStayHidden(t *testing.T) 
 	p := open(t, "/lessons/traces-and-logs", inLockstep(phone))
 	p.until("the lesson's script has loaded", `document.querySelector('.ql-predict [data-controls] button')`)
 	p.must("the explanation is hidden until an answer is chosen", `!document.querySelector('[data-figure=published][data-moment="185ms"]').checkVisibility()`)
-	p.run(`window.joined = document.querySelector('#fig-joined quorum-lab'); joined.scrollIntoView()`)
+	p.run(`window.joined = document.querySelector('#fig-joined quorum-lab'); joined.scrollIntoView({block: 'end'})`) // before its first step
 	p.until("the first figure is at its end", `joined.conductor?.time === 81000 && joined.figure.player.start`)
 	p.run(`joined.conductor.play()`)
 	p.until("it plays from the start", `joined.conductor.playing && joined.conductor.time < 81000`)

@@ -22,7 +22,8 @@ func TestFiguresFarOffSleepUntilTheyComeNear(t *testing.T) {
 	t.Parallel()
 	p := figure(t, "/lessons/elections", desktop)
 	p.run(asleep)
-	p.must("the last figure sleeps, and its first frame stands there", `sleeps(labs().at(-1)) && labs().at(-1).querySelector('ql-first').getBoundingClientRect().height > 400`)
+	p.must("the last figure sleeps, and its first frame stands there", `sleeps(labs().at(-1)) && labs().at(-1).querySelector('ql-first').getBoundingClientRect().height >=
+		parseFloat(getComputedStyle(labs().at(-1)).getPropertyValue('--ql-frame'))`)
 	p.run(`window.last = labs().at(-1); window.was = last.getBoundingClientRect().height; last.scrollIntoView({block: 'center'})`)
 	p.until("it is alive once it comes into sight", `awake(last)`)
 	p.must("it has the height that its first frame had", `Math.abs(last.getBoundingClientRect().height - was) < 1`)
@@ -67,6 +68,7 @@ func TestAllFiguresOfAPageShareOneModule(t *testing.T) {
 	p := openAt(t, server.URL+"/lessons/elections", desktop)
 	p.run(asleep)
 	p.must("it has several figures", `labs().length > 2`)
+	p.run(`for (const e of document.querySelectorAll('.ql-explain')) e.hidden = false`) // a figure after an explanation is hidden with it
 	p.run(`for (const l of labs()) l.wake()`)
 	p.until("all are alive", `labs().every(awake)`)
 	if n := modules.Load(); n != 1 {

@@ -118,12 +118,13 @@ func TestAButtonThatRewindsToItsMessageKeepsTheReadersSwitch(t *testing.T) {
 
 func TestAComparisonShowsOnlyWhatItsFigureDoes(t *testing.T) {
 	t.Parallel()
-	p := open(t, "/lessons/commit-or-saga", readingPhone)
-	p.run(lessonHelpers + testkit.StepHelpers + `window.one = 'full-commit'; await readStep(one, 0)`)
+	p := open(t, "/lessons/two-phase-commit", readingPhone)
+	p.run(lessonHelpers + testkit.StepHelpers + `for (const e of document.querySelectorAll('.ql-explain')) e.hidden = false;
+		window.one = 'two-pasts'; await readStep(one, 0)`)
 	p.until("the figure is live", `isLive(one)`)
 	p.run(`$in(one, '.compares')[0].click()`)
 	p.until("both runs are drawn", `$in(one, '.half .cluster:has(.sg-card)').length === 2`)
-	p.must("nothing is added", `!$in(one, '.half :is(.scoreboard, .st)').length && !/Transaction o1|card −40/.test($in(one, '.halves')[0].textContent)`)
+	p.must("nothing is added", `!$in(one, '.half :is(.scoreboard, .st)').length && !$in(one, '.halves')[0].textContent.includes('alice pays')`)
 	p.until("both fit the screen", `$in(one, '.halves')[0].offsetHeight + $in(one, '.ql-ctl.bar')[0].offsetHeight < innerHeight`)
 }
 

@@ -42,6 +42,7 @@ export class StageFit {
     if (!figure || !stage || !scene) return;
     const heightOf = (element: Element | null | undefined): number => element?.getBoundingClientRect().height ?? 0;
     const sheet = heightOf(this.#sheet), crowded = sheet > 0 || heightOf(this.notices) > 0;
+    figure.element.classList.toggle("under-sheet", sheet > 0);
     const above = scene.getBoundingClientRect().top + scrollY + stage.scrollTop;
     // In one column, the narration is above the stage, and its container has no height.
     const below = sheet || heightOf(this.#part(".ql-transport")) + heightOf(this.#part(".told"));
