@@ -48,7 +48,7 @@ func TestNothingMovesWhileTheFigureComesAlive(t *testing.T) {
 					p.do(chromedp.Navigate(site + at))
 					p.unsettled().until("a first frame stands there, or the figure already", `lab && (lab.querySelector('ql-first') || fig()?.classList.contains('alive'))`)
 					scrolled = p.unsettled().reachFirstFigure()
-					p.until("every figure near what is seen is alive", `[...document.querySelectorAll('quorum-lab')].every(q => q.getBoundingClientRect().top > innerHeight + 600 || q.shadowRoot?.querySelector('.lab.alive:not(.waiting)'))`)
+					p.until("every figure near what is seen is alive", `[...document.querySelectorAll('quorum-lab')].every(q => !q.checkVisibility() || q.getBoundingClientRect().top > innerHeight + 600 || q.shadowRoot?.querySelector('.lab.alive:not(.waiting)'))`)
 					sum, all = 0, get[[][]any](p, `shifts`)
 					for _, s := range all {
 						sum += s[0].(float64)

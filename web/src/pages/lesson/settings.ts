@@ -17,7 +17,8 @@ export class Settings {
     const inputs = inputsOf(place);
     this.#initialLabels = inputs.map((i) => this.#output(i).value);
     for (const input of inputs) input.addEventListener("input", () => {
-      this.#setValue(input, valuesOf(input)[Number(input.value)] ?? "");
+      // The start's value may lie between two positions, or be a range.
+      this.#setValue(input, input.value === input.defaultValue ? this.#initial(input) : (valuesOf(input)[Number(input.value)] ?? ""));
       // Restart at most once per animation frame, always with the latest value.
       if (!this.#frame) this.#frame = requestAnimationFrame(() => {
         this.#frame = 0;
@@ -57,16 +58,20 @@ export class Settings {
   }
 
   #setValue(input: HTMLInputElement, value: string): void {
-    const initial = this.#initialLabels[inputsOf(this.place).indexOf(input)] ?? "";
-    input.value = String(Math.max(0, valuesOf(input).findLastIndex((v) => amountOf(v) <= amountOf(value))));
+    const initial = this.#initial(input), isInitial = value === initial || amountOf(value) === amountOf(initial);
+    input.value = isInitial ? input.defaultValue : String(Math.max(0, valuesOf(input).findLastIndex((v) => amountOf(v) <= amountOf(value))));
     this.#output(input).value = value;
     input.setAttribute("aria-valuetext", value);
-    if (value === initial || amountOf(value) === amountOf(initial)) this.#chosen.delete(input);
+    if (isInitial) this.#chosen.delete(input);
     else this.#chosen.set(input, value);
   }
 
   reset(): void {
-    inputsOf(this.place).forEach((input, i) => this.#setValue(input, this.#initialLabels[i] ?? ""));
+    for (const input of inputsOf(this.place)) this.#setValue(input, this.#initial(input));
+  }
+
+  #initial(input: HTMLInputElement): string {
+    return this.#initialLabels[inputsOf(this.place).indexOf(input)] ?? "";
   }
 
   #output(input: HTMLInputElement): HTMLOutputElement {
