@@ -118,7 +118,7 @@ func TestAButtonThatRewindsToItsMessageKeepsTheReadersSwitch(t *testing.T) {
 
 func TestAComparisonShowsOnlyWhatItsFigureDoes(t *testing.T) {
 	t.Parallel()
-	p := open(t, "/lessons/two-phase-commit", readingPhone)
+	p := open(t, "/lessons/two-phase-commit", phoneOf(390, 844)) // two stages need a tall phone
 	p.run(lessonHelpers + testkit.StepHelpers + `for (const e of document.querySelectorAll('.ql-explain')) e.hidden = false;
 		window.one = 'two-pasts'; await readStep(one, 0)`)
 	p.until("the figure is live", `isLive(one)`)
