@@ -12,6 +12,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/chromedp/chromedp"
 )
 
 // download clicks a button and returns the file that the page saves.
@@ -137,7 +139,9 @@ func TestATeacherReplacesAStudentsLinkAndDeletesTheAssignment(t *testing.T) {
 	p.studentPresses("New private link")
 	p.studentPresses("Copy link")
 	p.until("it is copied", `window.copied`)
-	openAt(t, get[string](p, `copied`), phone).studentSees("Handed in on time")
+	student := openAt(t, get[string](p, `copied`), phone)
+	student.studentSees("Handed in on time")
+	student.do(chromedp.Navigate(site + "/healthz")) // or it would poll a class that is about to be deleted
 
 	p.click(`document.querySelector('.ql-column-actions .quiet')`)
 	p.studentPresses("Delete assignment")

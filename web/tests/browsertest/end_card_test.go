@@ -76,7 +76,7 @@ func TestAFigureThatOpensLateGetsACardForAFaultAtTheStart(t *testing.T) {
 	p.run(cardHelpers + `; lab.figure.show(0); await lab.figure.incident(0)`)
 	p.until("the story ends before the figure's first moment", `lab.figure.player.teller.story?.end < 10e6`)
 	p.run(`await toCard()`)
-	p.until("the card shows, and the load is kept", `$('.end-card.ended') && /^at 0ms load /m.test(lab.figure.player.session.text)`)
+	p.until("the card shows, and the load is kept", `$('.caption.ended > .end-card')?.checkVisibility() && /^at 0ms load /m.test(lab.figure.player.session.text)`)
 }
 
 func TestALongCardKeepsAllItsChoicesAboveThePlaybackBar(t *testing.T) {
