@@ -147,7 +147,7 @@ export default {
 // quoted is text between double quotes; an apostrophe stays one.
 var quoted = strings.NewReplacer("&", "&amp;", `"`, "&quot;", "<", "&lt;")
 
-// frameHeight is about that of a phone's screen. The figure fits whatever height its iframe has.
+// frameHeight is about a phone screen's height. The figure fits whatever height its iframe has.
 const frameHeight = 720
 
 // lines is the HTML that puts a scenario's figure on another page, at a moment of it; "" for its beginning.
