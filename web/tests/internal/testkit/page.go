@@ -7,8 +7,9 @@ import (
 	"time"
 )
 
-// Patience is how long a page may take to reach a state. It is long because the machine may be busy with other tests.
-const Patience = time.Minute
+// Patience is how long a page may take to reach a state. It only ends a test that hangs. The longest wait is for a design's
+// search of its faults, which takes over a minute on a slow machine that is busy with other tests.
+const Patience = 4 * time.Minute
 
 // Helpers defines the functions that scripts use to look at the page's first figure. It may run more than once.
 // They skip the prerendered placeholder, which has a live figure's classes and, on other sites, shares its shadow root.
