@@ -116,6 +116,19 @@ func TestAButtonThatRewindsToItsMessageKeepsTheReadersSwitch(t *testing.T) {
 	p.must("the switch still applies", `toggle.checked && $in(one, '.cluster')[0].textContent.includes('2 charges')`)
 }
 
+func TestAControlShowsAndChangesTheValueOfAStepsBranch(t *testing.T) {
+	t.Parallel()
+	p := open(t, "/lessons/health-checks", readingLaptop)
+	p.run(lessonHelpers + testkit.StepHelpers + `window.one = 'flapping'; window.slider = spreadOf(one).querySelector('[data-bind]')`)
+	p.beginFigure("flapping")
+	p.run(`await pinned(one).conductor.show('1s', {branch: 'three'})`)
+	p.must("the slider has the branch's value", `slider.value === '3' && slider.defaultValue !== '3'`)
+	p.run(`slider.value = 2; slider.dispatchEvent(new Event('input'))`)
+	p.until("the branch runs with the reader's value", `pinned(one).conductor.branch === 'three' && /^set unhealthy=2$/m.test(pinned(one).conductor.text)`)
+	p.run(`await pinned(one).conductor.show('1s', {branch: 'main'})`)
+	p.must("a link brings back the page's value", `slider.value === slider.defaultValue`)
+}
+
 func TestAComparisonShowsOnlyWhatItsFigureDoes(t *testing.T) {
 	t.Parallel()
 	p := open(t, "/lessons/two-phase-commit", phoneOf(390, 844)) // two stages need a tall phone

@@ -1,11 +1,9 @@
 // A challenge's adjustable settings, with one slider each. Every change restarts the run with the new values.
 
-import { parseMoment } from "../../model/engine/time";
+import { amountOf } from "./amount";
 
 const inputsOf = (place: Element): HTMLInputElement[] => [...place.querySelectorAll<HTMLInputElement>("[data-set]")];
 const valuesOf = (input: HTMLInputElement): string[] => input.dataset["values"]?.split(" ") ?? [];
-/** A number, percentage or duration, for comparison with others of its kind. */
-const amountOf = (value: string): number => parseMoment(value)?.t ?? parseFloat(value);
 
 export class Settings {
   readonly #initialLabels: readonly string[];

@@ -1,5 +1,6 @@
 // Sliders and switches bound to a piece of a scenario's text: the figure runs again as they move, and keeps its moment.
 
+import { amountOf } from "./amount";
 import { alive, handOver, labFor, revealEffect, textOf, type Lab } from "./figures";
 
 /** A piece of text, in two parts, round a value. */
@@ -20,6 +21,12 @@ export function bound(text: string, { before, was, after }: Bind, value: string)
   const piece = before + was + after, lines = text.split("\n----\n", 1)[0] ?? "", at = lines.indexOf(piece);
   if (at < 0 || lines.includes(piece, at + 1)) return undefined;
   return text.slice(0, at) + before + value + after + text.slice(at + piece.length);
+}
+
+/** Matches the value that a branch gives to a bind, in a line like the bind's own or in a `set` line. */
+export function valueInBranch(branch: string, { before, after }: Bind): RegExp {
+  const quoted = (text: string): string => text.replace(/\W/g, "\\$&"), ownLines = `^branch +${quoted(branch)}(?: .*)?\\n(?:(?!branch |----).*\\n)*`;
+  return new RegExp(`(${ownLines}(?:set (?:.* )?)?${quoted(before)})(\\S+)(?=${quoted(after)})`, "m");
 }
 
 const isMoved = (input: HTMLInputElement): boolean =>
@@ -49,19 +56,22 @@ class Control {
     return input.value + (input.dataset["unit"] ?? "");
   }
 
-  /** Back to where the page has it. */
-  reset(): void {
-    const { input } = this;
-    if (!isMoved(input)) return;
-    input.value = input.defaultValue;
-    input.checked = input.defaultChecked;
-    this.#tell();
+  /** Shows the value of a branch, which may lie outside a slider's range, or else the page's own. */
+  show(value: string | undefined): void {
+    const { input } = this, unit = input.dataset["unit"] ?? "";
+    if (input.type === "checkbox") {
+      input.checked = value === undefined ? input.defaultChecked : value === (input.dataset["on"] ?? "true");
+      return;
+    }
+    const number = value === undefined ? input.defaultValue : String(amountOf(value) / amountOf(`1${unit}`));
+    input.value = number;
+    this.#tell(number);
   }
 
-  #tell(): void {
+  #tell(number = this.input.value): void {
     if (this.input.type === "checkbox") return;
-    const unit = this.input.dataset["unit"] ?? "", text = `${this.input.value}${unit && unit !== "%" ? ` ${unit}` : unit}`;
-    if (this.#output) this.#output.value = text;
+    const unit = this.input.dataset["unit"] ?? "", text = `${number}${unit && unit !== "%" ? ` ${unit}` : unit}`;
+    if (this.#output && this.#output.value !== text) this.#output.value = text;
     this.input.setAttribute("aria-valuetext", text);
   }
 }
@@ -72,6 +82,8 @@ class Varied {
   #frame = 0;
   /** How many runs are on their way. */
   #coming = 0;
+  /** The branch whose values the controls show, unless the reader has moved one. */
+  #shownBranch: string | undefined;
 
   constructor(private readonly lab: Lab, inputs: readonly HTMLInputElement[]) {
     this.#controls = inputs.map((input) => new Control(input, () => this.#moved()));
@@ -83,23 +95,32 @@ class Varied {
         if (clicks > 0) revealEffect(lab);
       });
     }
-    // A link, or a new start, brings back the run that the page has: then the controls say so.
-    lab.addEventListener("ql-moment", () => {
-      if (!this.#frame && !this.#coming && lab.conductor?.brought) for (const control of this.#controls) control.reset();
-    });
+    lab.addEventListener("ql-moment", () => this.#showPagesRun());
+  }
+
+  /** A link, or a new start, brings back one of the page's branches: then the controls show its values. */
+  #showPagesRun(): void {
+    const { conductor } = this.lab;
+    if (this.#frame || this.#coming || !conductor?.brought) return;
+    if (conductor.branch === this.#shownBranch) return;
+    this.#shownBranch = conductor.branch;
+    for (const control of this.#controls) control.show(control.bind && valueInBranch(conductor.branch, control.bind).exec(textOf(this.lab))?.[2]);
   }
 
   // However fast it moves: once an animation frame, and the last place always.
   #moved(): void {
     handOver(this.lab, "taken");
+    this.#shownBranch = undefined;
     if (!this.#frame) this.#frame = requestAnimationFrame(() => void this.#run());
   }
 
   async #run(): Promise<void> {
     this.#frame = 0;
     let text: string | undefined = textOf(this.lab);
+    // The figure stays on its branch, whose own value would override the reader's.
+    const branch = this.lab.conductor?.branch ?? "";
     for (const { bind, value } of this.#controls) {
-      if (bind && text !== undefined) text = bound(text, bind, value);
+      if (bind && text !== undefined) text = bound(text, bind, value)?.replace(valueInBranch(branch, bind), (_, lead: string) => lead + value);
     }
     if (text === undefined) return;
     this.#coming++;
