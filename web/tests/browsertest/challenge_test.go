@@ -108,7 +108,7 @@ func TestASampleSolutionPlaysToItsGoal(t *testing.T) {
 	for path, page := range challengePages(t) {
 		id := filepath.Base(path)
 		solvable := slices.DeleteFunc(slices.Clone(page.Challenges()), func(q *texts.Challenge) bool { return q.Solve.Source == "" })
-		if len(solvable) == 0 || !*every && id != "to-2" && id != "s3" {
+		if len(solvable) == 0 || !*every && !slices.Contains([]string{"to-2", "s3", "fencing"}, id) {
 			continue
 		}
 		t.Run(id, func(t *testing.T) {

@@ -12,8 +12,6 @@ export class Pauses {
   #conductor: Conductor | undefined;
   /** The time of the pause that the line explains. */
   #at: number | undefined;
-  /** The scenario of the sample solution while that plays, which it does without pauses. */
-  #skipped: string | undefined;
 
   constructor(private readonly form: HTMLFormElement) {
     this.#solution = form.querySelector("[data-solve] pre")?.textContent ?? "";
@@ -23,14 +21,15 @@ export class Pauses {
 
   /** Prepares a new attempt. */
   begin(conductor: Conductor): void {
-    [this.#conductor, this.#at, this.#skipped] = [conductor, undefined, undefined];
+    [this.#conductor, this.#at] = [conductor, undefined];
     setText(this.element, say("pausesAhead"));
-    if (!this.element.hidden) conductor.pauseAt((derived) => (conductor.text === this.#skipped ? [] : [...derived, ...this.#hinted]));
+    if (!this.element.hidden) conductor.pauseAt((derived) => [...derived, ...this.#hinted]);
   }
 
-  /** Plays without pauses until the run is changed. */
+  /** Plays without pauses until the next attempt. */
   skip(): void {
-    this.#skipped = this.#conductor?.text;
+    this.#conductor?.pauseAt();
+    setText(this.element, "");
   }
 
   /** Explains the pause that playback has reached. */
