@@ -4,7 +4,7 @@ import { h } from "../../base/dom/dom";
 import { icon } from "../../drawing/draw/icon";
 import type { Choice } from "./record";
 import { dontKnow, type LessonAttempt } from "./stored-attempts";
-import { say, told } from "./words";
+import { say } from "./words";
 
 export interface Wording {
   /** Beside the reader's own option, and beside the right one. */
@@ -129,7 +129,7 @@ export class Options {
     if (!see || !this.see || why.querySelector(".see")) return;
     const show = this.see, branch = label.querySelector("input")?.dataset["branch"];
     const at = why.lastElementChild?.tagName === "P" ? why.lastElementChild : why;
-    at.append(" ", h("button", { type: "button", class: "ql-link see", click: () => show(see, branch) }, say("seeIt", { at: told(see) })));
+    at.append(" ", h("button", { type: "button", class: "ql-link see", click: () => show(see, branch) }, say("seeIt")));
   }
 
   #explainRest(): void {

@@ -40,7 +40,7 @@ export const english = {
   isSo: "Option {letter} is correct.",
   isNotSo: "Option {letter} is incorrect. The answer is option {right}.",
   unknown: "The answer is option {right}.",
-  seeIt: "See it at {at}",
+  seeIt: "See it in the figure",
   others: { one: "Explanation of the other answer", other: "Explanations of the other answers" },
   answer: "Check answer",
   answerAgain: "Try again",
