@@ -127,7 +127,7 @@ func TestTheProjectorNeverHidesPartOfThePollsStage(t *testing.T) {
 	t.Parallel()
 	lessons := []string{"two-phase-commit"}
 	if *every {
-		lessons = append(lessons, "elections", "paxos", "sagas", "retry-storm")
+		lessons = append(lessons, "elections", "paxos", "saga-orchestrated", "retries")
 	}
 	for _, lesson := range lessons {
 		t.Run(lesson, func(t *testing.T) {
