@@ -1,6 +1,8 @@
 package stack
 
 import (
+	"slices"
+
 	"quorumlab/protocols/engine"
 	"quorumlab/protocols/engine/say"
 	"quorumlab/protocols/internal/serving"
@@ -187,9 +189,13 @@ func (s *shopScene) store(d *store) *engine.Card {
 func (s *shopScene) linkDatabase(servers, database engine.End, cached, queued bool) {
 	leader := primary(&s.Global)
 	writable := leader != nil && !serving.Unresponsive(s.Scene, leader.ID)
+	replicas := s.OfRole("store")
+	readable := slices.ContainsFunc(replicas, func(id engine.NodeID) bool { return !serving.Unresponsive(s.Scene, id) })
 	switch direct := s.Link(servers, database, engine.DataLink, ""); {
 	case cached && queued:
 		direct.State, direct.Label = engine.IdleLink, "on a cache miss"
+	case !queued && !writable && readable:
+		direct.Label = "reads only"
 	case !queued && !writable:
 		direct.State = engine.FailingLink
 	case !cached:
@@ -200,7 +206,6 @@ func (s *shopScene) linkDatabase(servers, database engine.End, cached, queued bo
 			link.State = engine.FailingLink
 		}
 	}
-	replicas := s.OfRole("store")
 	if len(replicas) == 1 {
 		return
 	}

@@ -1,8 +1,10 @@
 package stack
 
 import (
+	"slices"
 	"testing"
 
+	"quorumlab/protocols/engine"
 	"quorumlab/protocols/internal/stagetest"
 )
 
@@ -19,4 +21,13 @@ func TestACrashedAppServerIsNotBusy(t *testing.T) {
 	const overloaded = "cluster stack app=1 app-workers=1 seed=1\nload c1 look every=1ms\nrun 200ms\n"
 	stagetest.Shows(t, stagetest.Text(t, &Protocol, overloaded), "a1", "busy 1 of 1")
 	stagetest.Shows(t, stagetest.Text(t, &Protocol, overloaded+"crash a1"), "a1", "busy 0 of 1")
+}
+
+func TestTheLinkToTheDatabaseFailsOnlyWhenNoStoreResponds(t *testing.T) {
+	for crashes, want := range map[string]bool{"crash s1": false, "crash s1\ncrash s2": true} {
+		s := stagetest.Text(t, &Protocol, "cluster stack store=2 seed=1\nrun 100ms\n"+crashes)
+		if got := slices.ContainsFunc(s.Links, func(l *engine.Link) bool { return l.State == engine.FailingLink }); got != want {
+			t.Errorf("%q: a link is failing: %v, want %v", crashes, got, want)
+		}
+	}
 }
