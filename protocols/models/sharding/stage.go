@@ -142,7 +142,7 @@ func (s *shardScene) routerCard(shards *engine.Group) {
 	if len(s.target.Parts) == 0 || shards.Tiles {
 		return
 	}
-	table := c.Table(max(1, len(s.shards)), engine.Column{Name: "shard", Chars: 5}, engine.Column{Name: "owns", Chars: 16})
+	table := c.Table(max(1, len(s.shards)), engine.Column{Name: "shard", Chars: 7}, engine.Column{Name: "owns", Chars: 16})
 	for _, n := range s.shards {
 		keystage.NodeRow(table, n.ID, s.router.Now.owned(n.ID))
 	}
@@ -248,7 +248,7 @@ func (s *shardScene) relieved(n *shard) bool {
 // load adds a table of each shard's keys, requests and any ranges or slots, for layouts in which the shards' cards are closed.
 func (s *shardScene) load(tier int) {
 	table := s.Inset("load", "Load", engine.EyeIcon, tier).Table(max(1, len(s.shards)),
-		engine.Column{Name: "shard", Chars: 5}, engine.Column{Name: "keys", Chars: 4}, engine.Column{Name: "requests", Chars: 5})
+		engine.Column{Name: "shard", Chars: 7}, engine.Column{Name: "keys", Chars: 4}, engine.Column{Name: "requests", Chars: 5})
 	parts := len(s.target.Parts) > 0
 	if parts {
 		table.Columns = append(table.Columns, engine.Column{Name: "owns", Chars: 12})
