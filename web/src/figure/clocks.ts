@@ -5,6 +5,7 @@ import { fill, h } from "../base/dom/dom";
 import { ClockMarks } from "../drawing/draw/clock-marks";
 import { icon } from "../drawing/draw/index";
 import type { SpaceTimeData } from "../model/view/scene";
+import { nameOf } from "../model/engine/names";
 import { moment } from "../model/engine/time";
 import type { View } from "../model/view/view";
 import * as Say from "../base/words/clocks";
@@ -134,7 +135,7 @@ export class Clocks {
   }
 
   #describe(k: number): string {
-    const e = this.#view?.run.event(k);
-    return e ? Say.eventWith(e.n, moment(e.t), this.#clockAt(k)) : "";
+    const view = this.#view, e = view?.run.event(k);
+    return view && e ? Say.eventWith(nameOf(e.n, view.nodes), moment(e.t), this.#clockAt(k)) : "";
   }
 }
