@@ -20,7 +20,7 @@ const notSettings = `
 BoundedStaleness ConsistentPrefix HorizontalPodAutoscaler LockIndex ReadOnlyLeaseBased ReadOnlySafe Rpl_semi_sync_source_status
 SnapshotTooOld WarmUpRoute append_to_stream appliedIndex basic.ack io.debezium.transforms.outbox.EventRouter isUpToDate leaderCommit
 matchIndex maybeCommit nextIndex nf.node non_idempotent outbox.event.order parentbased_always_on parentbased_traceidratio
-pg_prepared_xacts prevTerm proposals_applied_total proposals_committed_total proposals_pending remote_apply sent_at sort_by stores.xml
+pg_prepared_xacts prevTerm proposals_pending remote_apply sent_at sort_by stores.xml
 unknown_service votedFor wal_fsync_duration_seconds withDeleteEventsOnSnapshot`
 
 var (
