@@ -78,7 +78,7 @@ func TestAFigureOnTopOfAPhoneFollowsAnActionAndCoversNoFocus(t *testing.T) {
 	p.run(`spreadOf(first).querySelector('[data-act]').click()`)
 	p.until("the run plays on after the crash", `led(first).time > 5000`)
 	p.run(`led(first).pause(); await scrollRests(); await readAt(first, spreadOf(first).querySelector('[data-act]').parentElement); await scrollRests()`)
-	p.must("the crash stays until a step describes it", `!led(first).unchanged`)
+	p.must("the crash stays while the reader scrolls to its step", `led(first).branch !== 'main'`)
 	p.run(`await readStep(first, 1)`)
 	p.until("the steps follow the action that the text asked for", `currentStep(first) === 1 && led(first).time === 30000`)
 	p.run(`on(first).querySelector('[aria-label="Next step"]').click()`)
@@ -91,6 +91,16 @@ func TestAFigureOnTopOfAPhoneFollowsAnActionAndCoversNoFocus(t *testing.T) {
 	p.until("the reader keeps a run that has another change too", `led(first).time > 5000 && does(on(first), 'Follow the text')?.checkVisibility()`)
 	p.run(`led(first).pause(); does(on(first), 'Hide').click()`)
 	p.must("Hide leaves only the controls", `on(first).offsetHeight < 50 && does(on(first), 'Show figure')`)
+}
+
+func TestAButtonPlaysTheRunThatItsStepDescribes(t *testing.T) {
+	t.Parallel()
+	p := open(t, "/lessons/elections", sight{width: 1366, height: 768, theme: "light"})
+	p.run(lessonHelpers + testkit.StepHelpers + `window.one = 'takeover'; await readStep(one, 0)`)
+	p.until("the figure is long before the lesson's crash", `isLive(one) && led(one).time === 67788`)
+	p.run(`spreadOf(one).querySelector('[data-act]').click()`)
+	p.until("it plays until the server that the text names has taken over",
+		`led(one).branch === 'crash' && led(one).time === 347045 && !led(one).playing && currentStep(one) === 1`)
 }
 
 func TestTheActionThatStepsWaitForIsRepeatedUnderTheFigure(t *testing.T) {

@@ -23,7 +23,8 @@ async function act(lab: Lab, button: HTMLElement): Promise<void> {
   const conductor = await alive(lab);
   // Where something is to be decided first, the figure says so.
   if (conductor.shut) return conductor.play();
-  const isOnlyChange = conductor.unchanged;
+  // If steps describe the action, their follower plays it.
+  if (conductor.unchanged && !button.dispatchEvent(new CustomEvent("ql-acting", { bubbles: true, cancelable: true }))) return;
   for (const line of lines.split("\n").map((l) => l.trim()).filter(Boolean)) {
     if (!(await conductor.act(line))) continue;
     // A message that it is about has arrived since the figure's start. Anything else may be possible only where the figure stops.
@@ -33,7 +34,7 @@ async function act(lab: Lab, button: HTMLElement): Promise<void> {
     await conductor.show(at, { keepsSettings: true });
     if (await conductor.act(line)) return;
   }
-  button.dispatchEvent(new CustomEvent("ql-acted", { bubbles: true, detail: isOnlyChange }));
+  button.dispatchEvent(new CustomEvent("ql-acted", { bubbles: true }));
   // A challenge may need several actions at one moment.
   if (!lab.closest(".ql-tried")) conductor.play();
 }

@@ -18,8 +18,6 @@ export class Follower {
   readonly #rail = new StepRail({ go: (step) => this.#goTo(step), follow: () => this.#followText(), fold: () => this.#fold() });
   /** The buttons that the reader has pressed, or has skipped by selecting a step. */
   readonly #actionsDone = new Set<EventTarget | null | undefined>();
-  /** The button whose action the figure shows. Only a step that describes that action may replace it. */
-  #pressed: EventTarget | null = null;
   #following = true;
   /** The index of the step at the reading line: -1 before the first, and the number of open steps at an open prediction. */
   #read = -1;
@@ -43,7 +41,8 @@ export class Follower {
     lab.addEventListener("ql-comparing", () => this.#setFollowing(false));
     lab.addEventListener("ql-returned", () => this.#setFollowing(true));
     lab.addEventListener("ql-linked", (e) => this.#onLink((e as CustomEvent<Element>).detail));
-    spread.addEventListener("ql-acted", (e) => this.#onAction(e.target, (e as CustomEvent<boolean>).detail));
+    spread.addEventListener("ql-acting", (e) => this.#playDescribed(e));
+    spread.addEventListener("ql-acted", (e) => this.#actionsDone.add(e.target));
     spread.addEventListener("click", (e) => this.#onClick(e.target));
     spread.addEventListener("focusin", (e) => this.#uncover(e.target));
     this.#draw();
@@ -98,9 +97,7 @@ export class Follower {
   #showRead(glides: boolean): void {
     const { lab } = this, { conductor } = lab, step = this.#open[this.#read], prediction = this.openPrediction();
     const isHeld = conductor?.veiled || prediction?.waits === false || this.#awaitedAction !== undefined;
-    const undoesAction = this.#pressed !== null && step?.action !== this.#pressed;
-    if (conductor && !isHeld && !undoesAction) {
-      this.#pressed = null;
+    if (conductor && !isHeld) {
       const atQuestion = this.#read >= 0 ? prediction : undefined;
       const at = step?.at ?? atQuestion?.gate ?? lab.getAttribute("at") ?? "0ms";
       const branch = step?.branch ?? atQuestion?.form.dataset["branch"] ?? branchOf(lab);
@@ -119,7 +116,6 @@ export class Follower {
 
   #setFollowing(following: boolean, shown?: Step): void {
     this.#following = following;
-    this.#pressed = null;
     this.#shown = this.#selected = shown;
     this.#read = this.#indexAtLine();
     this.#ignoresScroll = true;
@@ -144,13 +140,16 @@ export class Follower {
     this.#setFollowing(true, step);
   }
 
-  /** The steps that describe an action may replace the reader's run with the lesson's, in which the same happens. */
-  #onAction(button: EventTarget | null, isOnlyChange: boolean): void {
-    this.#actionsDone.add(button);
-    const isDescribed = this.#steps.some((step) => step.action === button);
-    if (!isDescribed || !isOnlyChange) return;
-    this.#setFollowing(true);
-    this.#pressed = button;
+  /** Plays a button's action in the branch that the steps describe. At another moment, the same action could end otherwise. */
+  #playDescribed(press: Event): void {
+    const { lab } = this, { conductor } = lab;
+    const step = [this.#open[this.#read], ...this.#open].find((one) => one?.action === press.target);
+    if (!conductor || !step) return;
+    press.preventDefault();
+    this.#actionsDone.add(step.action);
+    this.#setFollowing(true, step);
+    const from = conductor.branch === step.branch ? (lab.getAttribute("at") ?? "0ms") : `${conductor.time}us`;
+    void conductor.playUntil(step.at, { branch: step.branch, from });
   }
 
   /** A click on a step's number or text counts as one on its link. */
