@@ -3,7 +3,7 @@
 import type { Field } from "../../base/bridge/schema";
 import { h, newId } from "../../base/dom/dom";
 import { quoted } from "../../base/syntax/scenario-lines";
-import { pickGroups, pickNodes } from "./node-groups";
+import { pickGroups, pickNodes, type NameOf } from "./node-groups";
 import { Words } from "../../base/words/hands";
 import * as Say from "../../base/words/hands";
 
@@ -41,7 +41,7 @@ export class Fields {
 
   constructor(fields: readonly FormField[], nodes: readonly string[], nameOf = (id: string): string => id) {
     for (const field of fields) {
-      const entry = nodePickerTypes.has(field.type) ? nodePicker(field, nodes) : entryOf(field, nodes, field.type === "node" ? nameOf : String);
+      const entry = nodePickerTypes.has(field.type) ? nodePicker(field, nodes, nameOf) : entryOf(field, nodes, field.type === "node" ? nameOf : String);
       this.#entries.push(entry);
       this.#rows.set(field.name, this.element.appendChild(labelled(entry)));
     }
@@ -163,7 +163,8 @@ function optionsOf(field: FormField, nodes: readonly string[]): readonly string[
 
 const nodePickerTypes: ReadonlySet<string> = new Set(["groups", "takers"]);
 
-function nodePicker(field: FormField, all: readonly string[]): Entry {
+function nodePicker(field: FormField, all: readonly string[], nameOf: NameOf): Entry {
   const { name, oneof: nodes = all, visitors = [] } = field, first = (field.value ?? "").split(" ").filter(Boolean);
-  return { field, put: () => undefined, ...(field.type === "groups" ? pickGroups(name, nodes, visitors, first) : pickNodes(name, nodes, first)) };
+  const picker = field.type === "groups" ? pickGroups(name, nodes, visitors, first, nameOf) : pickNodes(name, nodes, first, nameOf);
+  return { field, put: () => undefined, ...picker };
 }

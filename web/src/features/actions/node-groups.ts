@@ -10,16 +10,20 @@ export interface NodePicker {
   value(): string;
 }
 
-const nodeButton = (id: string, on: boolean, press: () => void): HTMLButtonElement =>
-  h("button", { type: "button", class: "ql-b", "aria-pressed": String(on), click: press }, id);
+export type NameOf = (id: string) => string;
+
+const nodeButton = (id: string, nameOf: NameOf, on: boolean, press: () => void): HTMLButtonElement =>
+  h("button", { type: "button", class: "ql-b", value: id, "aria-pressed": String(on), click: press }, nameOf(id));
+
+const withNames = (selection: string, nameOf: NameOf): string => selection.replace(/[^ ,|]+/g, (id) => nameOf(id));
 
 /** A row of toggle buttons for selecting nodes. */
-export function pickNodes(name: string, nodes: readonly string[], first: readonly string[]): NodePicker {
+export function pickNodes(name: string, nodes: readonly string[], first: readonly string[], nameOf: NameOf): NodePicker {
   const on = new Set(first), shown = h("output", { class: "small dim" });
   const value = (): string => nodes.filter((n) => on.has(n)).join(",");
-  const show = (): void => void (shown.textContent = value() || Words.pressTakers);
+  const show = (): void => void (shown.textContent = withNames(value(), nameOf) || Words.pressTakers);
   const buttons = nodes.map((id) => {
-    const b = nodeButton(id, on.has(id), () => {
+    const b = nodeButton(id, nameOf, on.has(id), () => {
       if (!on.delete(id)) on.add(id);
       b.setAttribute("aria-pressed", String(on.has(id)));
       show();
@@ -31,7 +35,7 @@ export function pickNodes(name: string, nodes: readonly string[], first: readonl
 }
 
 /** One row of toggle buttons per group. Unassigned servers form the last group. Clients are in a group only if they are selected. */
-export function pickGroups(name: string, nodes: readonly string[], visitors: readonly string[], first: readonly string[]): NodePicker {
+export function pickGroups(name: string, nodes: readonly string[], visitors: readonly string[], first: readonly string[], nameOf: NameOf): NodePicker {
   /** The row in which each node is selected. */
   const rowOf = new Map(first.map((id) => [id, 0]));
   const rows: HTMLButtonElement[][] = [], shown = h("output", { class: "small dim" });
@@ -43,15 +47,15 @@ export function pickGroups(name: string, nodes: readonly string[], visitors: rea
   const more = h("button", { type: "button", class: "ql-b quiet", click: () => add()?.focus() }, Words.oneMoreGroup);
   const show = (): void => {
     rows.forEach((row, i) => row.forEach((b) => {
-      const at = rowOf.get(b.textContent);
+      const at = rowOf.get(b.value);
       b.hidden = at !== undefined && at < i;
       b.setAttribute("aria-pressed", String(at === i));
     }));
     more.hidden = rows.length + 1 >= nodes.length;
-    shown.textContent = value() || Words.pressGroup;
+    shown.textContent = withNames(value(), nameOf) || Words.pressGroup;
   };
   const add = (): HTMLElement | undefined => {
-    const i = rows.length, row = [...nodes, ...visitors].map((id) => nodeButton(id, false, () => {
+    const i = rows.length, row = [...nodes, ...visitors].map((id) => nodeButton(id, nameOf, false, () => {
       if (rowOf.get(id) === i) rowOf.delete(id);
       else rowOf.set(id, i);
       show();

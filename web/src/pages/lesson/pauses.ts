@@ -36,7 +36,7 @@ export class Pauses {
   stopped(): void {
     const reason = this.#conductor?.pauseReason;
     this.#at = this.#conductor?.time;
-    setText(this.element, reason ? say("paused", { reason }) : say("pausedForHint"));
+    setText(this.element, reason ? say("paused", { reason: this.#conductor?.named(reason) ?? reason }) : say("pausedForHint"));
   }
 
   /** Called after each render. over: the run can't go on. */
