@@ -65,7 +65,9 @@ const fitHelpers = `
 	};
 	window.gapAfter = spread => {
 		const blocks = e => [...e.querySelectorAll(':scope > div > *')].filter(block => block.offsetHeight > 0), next = spread.nextElementSibling;
-		const following = next.matches('ql-spread') ? blocks(next)[0] : next;
+		// On a phone, a figure is in the text's column, and may come before any text.
+		const leadsWithFigure = next.dataset.place === 'top' && !next.firstElementChild.firstElementChild;
+		const following = leadsWithFigure ? next.querySelector('figcaption') : next.matches('ql-spread') ? blocks(next)[0] : next;
 		return following?.offsetHeight ? following.getBoundingClientRect().top - blocks(spread).at(-1).getBoundingClientRect().bottom : 0;
 	};`
 

@@ -17,8 +17,8 @@ for (const [width, height, heights, want] of [
 
 // A small figure has a small frame, unless it has views to stack.
 assert.equal(place(1366, 768, "680:200").height, 300);
-assert.equal(place(1366, 768, "680:400").height, 476);
-assert.equal(place(1366, 768, "680:400", "consoles cluster narration").height, 476);
+assert.equal(place(1366, 768, "680:400").height, 445);
+assert.equal(place(1366, 768, "680:400", "consoles cluster narration").height, 445);
 assert.equal(place(1366, 768, "680:400", "cluster spacetime").height, 664);
 assert.equal(place(1366, 768, "680:400", "").height, 664);
 

@@ -22,7 +22,7 @@ const maxInlineWidth = 1120;
 /** A frame grows to at most this many times its least height, which makes its stage roomier. */
 const maxGrowth = 1.5;
 /** It grows only up to this share of the window. Beside the text, a higher frame would leave a gap after its last step. */
-const roomyShare = { beside: 0.62, top: 0.5 };
+const roomyShare = { beside: 0.58, top: 0.5 };
 /** Beside the text, a frame with several views grows by this much instead, so that they can be stacked. */
 const stackingRoom = 320;
 /** On top, the rest of the window has at least five lines of text. */
