@@ -46,7 +46,7 @@ func TestScrollingLeadsAFigureUntilTheReaderTakesOver(t *testing.T) {
 	p.run(`window.third = 'two-leaders'; window.asking = form('.ql-predict[data-figure=two-leaders]'); await readAt(third, asking)`)
 	p.until("the third figure is live", `isLive(third)`)
 	p.run(`await readAt(third, asking.querySelector('[data-controls]'))`)
-	p.must("a prediction stays closed", `led(third).time === 18413 &&
+	p.must("a prediction stays closed", `led(third).time === 45000 &&
 		on(third).querySelectorAll('.ql-rail li').length === stepsOf(third).filter(s => !s.closest('.ql-explain')).length`)
 
 	p.run(`dispatchEvent(new Event('beforeprint'))`)
@@ -101,6 +101,17 @@ func TestAButtonPlaysTheRunThatItsStepDescribes(t *testing.T) {
 	p.run(`spreadOf(one).querySelector('[data-act]').click()`)
 	p.until("it plays until the server that the text names has taken over",
 		`led(one).branch === 'crash' && led(one).time === 347045 && !led(one).playing && currentStep(one) === 1`)
+}
+
+func TestScrollingBackFromAPredictionShowsTheStepAboveIt(t *testing.T) {
+	t.Parallel()
+	p := open(t, "/lessons/replicated-log", readingLaptop)
+	p.run(lessonHelpers + testkit.StepHelpers + fitHelpers)
+	p.beginFigure("red-and-blue")
+	p.answerPredictions("red-and-blue")
+	p.must("the figure shows the result", `led(one).time > 500000 && currentStep(one) < 0`)
+	p.run(`await readStep(one, 0)`)
+	p.until("it shows the step", `currentStep(one) === 0 && led(one).time === 463270`)
 }
 
 func TestTheActionThatStepsWaitForIsRepeatedUnderTheFigure(t *testing.T) {

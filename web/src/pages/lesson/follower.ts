@@ -29,6 +29,8 @@ export class Follower {
   #openCount = 0;
   /** Whether the scrolling in progress is older than the figure's moment, or is the page's own, to bring the figure into view. */
   #ignoresScroll = false;
+  /** Where the page last came to rest. */
+  #restY = scrollY;
   #restTimer: ReturnType<typeof setTimeout> | undefined;
 
   /** openPrediction returns the figure's first unanswered prediction. */
@@ -82,14 +84,19 @@ export class Follower {
   }
 
   #onRest(): void {
-    const before = this.#read, isIgnored = this.#ignoresScroll;
+    const before = this.#read, isIgnored = this.#ignoresScroll, isUp = scrollY < this.#restY;
     this.#ignoresScroll = false;
+    this.#restY = scrollY;
     if (!this.lab.conductor || !isPinned(this.lab) || !inView(this.spread)) return;
     const now = (this.#read = this.#indexAtLine());
-    if (now === before) return;
+    // After a prediction's run, the reader has scrolled back to the step above it.
+    const returns = isUp && !this.#shown && (this.#open[now]?.element.getBoundingClientRect().top ?? 0) > this.#textTop;
+    if (now === before && !returns) return;
     // The reader has selected a step, and the reading line is only catching up with it.
     const catchesUp = this.#selected !== undefined && (now - before) * (this.#open.indexOf(this.#selected) - now) >= 0;
-    if (this.#following && !catchesUp && !isIgnored) this.#showRead(now === before + 1);
+    // A button above the first step must not lose its effect while it is being looked at.
+    const isAtButton = now < 0 && this.#selected?.action !== undefined;
+    if (this.#following && !catchesUp && !isAtButton && !isIgnored) this.#showRead(now === before + 1);
     else this.#draw();
   }
 
