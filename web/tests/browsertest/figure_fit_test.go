@@ -168,7 +168,8 @@ func (p *tab) readSteps(what string) {
 		p.mustFit(fmt.Sprintf("%s, step %d", what, i+1), `step`)
 	}
 	// Stacked views need a frame so high that its text may end long before it.
-	if steps > 0 && !get[bool](p, `$in(one, '.views').length > 0`) {
+	const views = `spreadOf(one).dataset.view.split(' ').filter(name => name !== 'narration' && name !== 'consoles')`
+	if steps > 0 && !get[bool](p, `$in(one, '.views').length > 0 || `+views+`.length > 1`) {
 		if gap := get[float64](p, `gapAfter(spreadOf(one)) / innerHeight`); gap > 0.36 {
 			p.Errorf("%s: after it, the text is empty for %.0f%% of the window", what, 100*gap)
 		}

@@ -28,6 +28,8 @@ func TestALessonsButtonDropsAMessageThatWasAlreadyDelivered(t *testing.T) {
 	p := figureOf(t, "calls-and-timeouts", "key")
 	p.run(`await the.conductor.show('300ms')`)
 	p.run(`the.closest('ql-spread').querySelector('[data-act^="drop "]').click()`)
+	p.until("the client times out, as the first step says", `the.conductor.branch === 'lost' && the.conductor.time === 600000`)
+	p.run(`the.conductor.play()`)
 	p.until("the client retries", `the.conductor.events.filter(e => e.n === 'c1' && e.sends?.some(s => s.kind === 'Request')).length === 2`)
 }
 

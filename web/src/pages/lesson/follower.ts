@@ -155,8 +155,7 @@ export class Follower {
     press.preventDefault();
     this.#actionsDone.add(step.action);
     this.#setFollowing(true, step);
-    const from = conductor.branch === step.branch ? (lab.getAttribute("at") ?? "0ms") : `${conductor.time}us`;
-    void conductor.playUntil(step.at, { branch: step.branch, from });
+    void conductor.playUntil(step.at, { branch: step.branch, from: step.forksAt ?? lab.getAttribute("at") ?? "0ms" });
   }
 
   /** A click on a step's number or text counts as one on its link. */

@@ -11,6 +11,8 @@ export interface Step {
   readonly branch: string;
   /** The button whose action makes the step's branch. Until it is pressed, scrolling doesn't show the step. */
   readonly action: HTMLElement | undefined;
+  /** When that branch begins, if its first line says so. */
+  readonly forksAt: string | undefined;
 }
 
 export function stepsOf(spread: Element, lab: Lab): Step[] {
@@ -22,7 +24,7 @@ export function stepsOf(spread: Element, lab: Lab): Step[] {
     const isReachedOtherwise = branch === branchOf(lab) || spread.querySelector(`.ql-predict[data-branch="${branch}"]`) !== null;
     const lines = isReachedOtherwise ? [] : linesOfBranch(textOf(lab), branch);
     const action = buttons.find((button) => lines.includes(button.dataset["act"]?.split("\n")[0] ?? ""));
-    return [{ element, link, at, branch, action }];
+    return [{ element, link, at, branch, action, forksAt: / at=(\S+)/.exec(lines[0] ?? "")?.[1] }];
   });
 }
 
