@@ -114,6 +114,16 @@ func TestScrollingBackFromAPredictionShowsTheStepAboveIt(t *testing.T) {
 	p.until("it shows the step", `currentStep(one) === 0 && led(one).time === 463270`)
 }
 
+func TestAPredictionRunsFromItsOwnMoment(t *testing.T) {
+	t.Parallel()
+	p := open(t, "/lessons/who-is-asking", sight{width: 1366, height: 768, theme: "light"})
+	p.run(lessonHelpers + testkit.StepHelpers + fitHelpers)
+	p.beginFigure("signed")
+	p.run(`window.asked = spreadOf(one).querySelector('.ql-predict'); await pinned(one).conductor.show('40ms')`)
+	p.run(`option1(asked, 'A').click(); does(asked, 'Run it').click()`)
+	p.until("it doesn't play the ten minutes before that", `asked.matches('.saying')`)
+}
+
 func TestTheActionThatStepsWaitForIsRepeatedUnderTheFigure(t *testing.T) {
 	t.Parallel()
 	p := open(t, "/lessons/elections", readingLaptop)

@@ -181,7 +181,7 @@ export class Conductor {
     const to = parseMoment(at), start = parseMoment(from ?? ""), player = await this.#prepare(to, branch, this.#supersede());
     if (!player || !to) return false;
     this.figure.why(undefined);
-    if (start && (player.t > start.t || branch !== undefined)) player.goTo(start);
+    if (start) player.goTo(start);
     const begun = player.t;
     // With reduced motion, jump straight there instead of stepping through hundreds of events.
     if (player.calm || player.k >= eventAt(player.session.run, to)) {
