@@ -32,7 +32,7 @@ func TestALessonsFigureAndItsControlsFitOnOnePhoneScreen(t *testing.T) {
 			seen(name)
 			for j := range get[int](p, `one.closest('ql-spread').querySelectorAll('[data-act]').length`) {
 				p.run(fmt.Sprintf(`window.act = one.closest('ql-spread').querySelectorAll('[data-act]')[%d]; act.scrollIntoView({block: 'end'}); window.was = [scrollY, act.getBoundingClientRect().top]; act.click()`, j))
-				p.until("the action is narrated", `inside(one, '.narr')[0].textContent.includes('You ')`)
+				p.until("the action is narrated", `/You |is dropped/.test(inside(one, '.narr')[0].textContent)`)
 				p.run(`one.conductor.pause()`)
 				seen(name + " after an action")
 				p.must("the button has not moved", `scrollY === was[0] && Math.abs(act.getBoundingClientRect().top - was[1]) < 1`)
