@@ -95,7 +95,7 @@ export class Follower {
     // The reader has selected a step, and the reading line is only catching up with it.
     const catchesUp = this.#selected !== undefined && (now - before) * (this.#open.indexOf(this.#selected) - now) >= 0;
     // A button above the first step must not lose its effect while it is being looked at.
-    const isAtButton = now < 0 && this.#selected?.action !== undefined;
+    const isAtButton = now < 0 && this.#selected?.action !== undefined && this.#selected === this.#open[0];
     if (this.#following && !catchesUp && !isAtButton && !isIgnored) this.#showRead(now === before + 1);
     else this.#draw();
   }
