@@ -14,7 +14,7 @@ const widths = [344, 374, 680, 840, 1120];
 /** The least heights of a cluster without a stage, and of panels, which only a browser can measure. */
 const minCircles = 250, minPanels = 240;
 /** These views are lists that grow with the run. */
-const longViews = ["calls", "consistency", "history", "joined-logs", "outcomes", "trace-subject"], minLongView = 390;
+const longViews = ["calls", "consistency", "history", "joined-logs", "outcomes", "trace-subject"], minLongView = 400;
 /** What the space-time diagram has above it and, for bulk traffic, below it. */
 const spaceTimeHeading = 40, trafficCharts = 220;
 
