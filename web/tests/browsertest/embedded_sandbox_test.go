@@ -33,7 +33,7 @@ const embedHelpers = `
 		'a note is hidden': !$$('.scoreboard small').every(e => inFigure(e) && e.offsetWidth > 8),
 		'the stage is too low': box('.cluster').height < 150,
 		'the stage is cut off': !inFigure($('.cluster .field > svg')) || box('.cluster .field > svg').bottom > box('.cluster .field').bottom + 2,
-		'the stage has text that is too small': smallestText() < (framed ? 7 : 10.99),
+		'the stage has text that is too small': smallestText() < (framed ? 7 : lab.figure.options.show ? 10.99 : 9), // the small layout scales a diagram
 		'a control is cut off': !$$(controls).filter(seen).every(inFigure),
 		'a part has to be scrolled': $$('.lab *').some(e => e.querySelector(controls + ', .cluster') && scrolls(e)),
 		'no way to the incidents': isSandbox && ![$('.incidents .ql-b'), button('Incidents')].some(inFigure),

@@ -39,7 +39,6 @@ export interface LayoutOptions {
 
 export function small({ hands, stage, consoles, narration, explanation, notice, spacetime, playing }: CommonParts, options: LayoutOptions, more: Element | null): Layout {
   const chapters = new Chapters(hands), caption = new Caption(hands, narration, explanation), scene = new Scene(stage.element, caption);
-  stage.unscaled = true;
   return {
     content: [
       consoles.element,
