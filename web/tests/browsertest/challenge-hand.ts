@@ -330,12 +330,14 @@ export class Hand {
 
   /** Selects the nodes of each group. The last group is skipped if the remaining nodes already form it. */
   async #part(groups: readonly string[][]): Promise<void> {
-    const picked = await until("groups to pick", () => this.#all(".ql-menu .sides > output")[0]), want = groups.map((g) => g.join(" ")).join(" | ");
+    const picked = await until("groups to pick", () => this.#all(".ql-menu .sides > output")[0]);
+    const nameOf = (id: string): string => this.#all<HTMLButtonElement>(".ql-menu .sides button").find((b) => b.value === id)?.textContent ?? id;
+    const want = groups.map((g) => g.map(nameOf).join(" ")).join(" | ");
     for (let i = 0; i < groups.length && picked.textContent !== want; i++) {
       if (i > 0) await press("Add a group", () => this.#all(".ql-menu .sides > button").find((b) => b.textContent === "Add a group"));
       const row = await until("a row of nodes", () => this.#all(".ql-menu .sides .sides")[i]);
       for (const b of row.querySelectorAll("button")) {
-        if (seen(b) && (b.getAttribute("aria-pressed") === "true") !== groups[i]?.includes(b.textContent)) await press(b.textContent, () => b);
+        if (seen(b) && (b.getAttribute("aria-pressed") === "true") !== groups[i]?.includes(b.value)) await press(b.textContent, () => b);
       }
     }
     if (picked.textContent !== want) throw new Error(`the groups are ${picked.textContent}, not ${want}`);
