@@ -23,9 +23,9 @@
 //
 // That covers engine requests, fetches, fonts, imports, animation frames, scrolling, timers of up to 250 ms, and a
 // room's acknowledgments, also for the test's other tabs. It does not cover longer timers, intervals, CSS animations,
-// iframes, what the server sends later by itself, or imports in Firefox and WebKit. Use until for those. During
-// playback, the wait covers only the frames, timers and engine requests that were already outstanding, and not a room's
-// catching up.
+// iframes, what the server sends later by itself, the faults that a design tries in the background, or imports in Firefox
+// and WebKit. Use until for those. During playback, the wait covers only the frames, timers and engine requests that were
+// already outstanding, and not a room's catching up.
 //
 //   - until may evaluate its condition again after it has held, so put side effects in run.
 //   - Playback continues between a test's steps, up to four times as fast while the test waits. Wait for the state in

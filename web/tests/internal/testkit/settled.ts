@@ -102,6 +102,16 @@ function requestIn(message: unknown, to: EventTarget): string | undefined {
   return typeof text === "string" ? text.slice(0, 80).split("\n")[0] : undefined;
 }
 
+/** The workers that try faults on a design. That goes on for minutes after each edit, and no reader waits for it. */
+const sweepers = new WeakSet<EventTarget>();
+
+/** Registers a request as work, unless it is part of such a sweep. Returns the function to call at its response. */
+function beginRequest(request: string, channel: EventTarget): () => void {
+  if (request.startsWith("breaks")) sweepers.add(channel);
+  else if (request !== "verdict") sweepers.delete(channel);
+  return sweepers.has(channel) ? () => undefined : begin(`the engine request "${request}"`, true);
+}
+
 /** Tracks the requests to workers, or to the ports that lead to the engine's frame on other sites. Each gets one response. */
 function trackRequests(channels: EventTarget, close: string): void {
   const queues = new WeakMap<EventTarget, (() => void)[]>();
@@ -119,7 +129,7 @@ function trackRequests(channels: EventTarget, close: string): void {
   wrap(channels, "postMessage", (channel, [message], call) => {
     const request = requestIn(message, channel); // before its buffer is transferred
     call();
-    if (request !== undefined) (queues.get(channel) ?? listen(channel)).push(begin(`the engine request "${request}"`, true));
+    if (request !== undefined) (queues.get(channel) ?? listen(channel)).push(beginRequest(request, channel));
   });
   wrap(channels, close, (channel, _, call) => {
     endAll(channel);
