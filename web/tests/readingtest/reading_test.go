@@ -13,3 +13,5 @@ func TestAPinnedFigureLeavesRoomForItsText(t *testing.T) { testkit.Node(t, "plac
 func TestAFigureHidesExactlyWhatItNames(t *testing.T) { testkit.Node(t, "trim.mjs") }
 
 func TestARateIncludesTheRequestsBeforeTheFirstTotal(t *testing.T) { testkit.Node(t, "rates.mjs") }
+
+func TestAControlReadsAndChangesOnlyItsOwnBranch(t *testing.T) { testkit.Node(t, "branches.mjs") }

@@ -2,6 +2,7 @@
 
 import type { Field } from "../../base/bridge/schema";
 import { h, newId } from "../../base/dom/dom";
+import { escaped } from "../../base/syntax/patterns";
 import { quoted } from "../../base/syntax/scenario-lines";
 import { pickGroups, pickNodes, type NameOf } from "./node-groups";
 import { Words } from "../../base/words/hands";
@@ -114,8 +115,6 @@ export class Fields {
 }
 
 const isNamed = (field: FormField, text: string): boolean => new RegExp(`(^|[^\\w-])${escaped(field.name)}([^\\w-]|$)`).test(text);
-
-const escaped = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
 
 function labelled({ field, control }: Entry): HTMLElement {
   const range = field.min && field.max && field.type !== "string" ? Say.range(field.min, field.max) : "";

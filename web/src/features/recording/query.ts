@@ -1,5 +1,7 @@
 // Turns a search into a pattern.
 
+import { escaped } from "../../base/syntax/patterns";
+
 const isNumber = (word: string): boolean => /^\d/.test(word);
 
 /**
@@ -12,5 +14,5 @@ export function patternOf(query: string): RegExp | undefined {
   if (!text) return undefined;
   const ending = (next = ""): string => (isNumber(next) ? "[\\p{L}_]{0,3}" : "");
   const source = words?.map((word, i) => (isNumber(word) ? `(?<!\\d)${word}(?!\\d)` : word + ending(words[i + 1]))).join("[^\\p{L}\\p{N}]*");
-  return new RegExp(`(${source ?? text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&")})`, "iu");
+  return new RegExp(`(${source ?? escaped(text)})`, "iu");
 }

@@ -1,6 +1,7 @@
 // A figure's steps: the paragraphs and list items whose first link sets its moment.
 
 import { parseMoment } from "../../model/engine/time";
+import { linesOfBranch } from "./branch-text";
 import { branchOf, textOf, type Lab } from "./figures";
 import type { Prediction } from "./predict";
 
@@ -26,13 +27,6 @@ export function stepsOf(spread: Element, lab: Lab): Step[] {
     const action = buttons.find((button) => lines.includes(button.dataset["act"]?.split("\n")[0] ?? ""));
     return [{ element, link, at, branch, action, forksAt: / at=(\S+)/.exec(lines[0] ?? "")?.[1] }];
   });
-}
-
-/** The lines of a scenario's branch, without their times. */
-function linesOfBranch(scenario: string, branch: string): string[] {
-  const [script = ""] = scenario.split("\n----\n");
-  const section = script.split(/^branch +/m).slice(1).find((text) => text.split(/\s/)[0] === branch);
-  return section?.split("\n").map((line) => line.replace(/^at \S+/, "").trim()) ?? [];
 }
 
 const timeOf = (at: string | undefined): number => parseMoment(at ?? "")?.t ?? 0;

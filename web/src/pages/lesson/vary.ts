@@ -1,13 +1,12 @@
 // Sliders and switches bound to a piece of a scenario's text: the figure runs again as they move, and keeps its moment.
 
 import { amountOf } from "./amount";
+import { valueInBranch, withValueInBranch, type Context } from "./branch-text";
 import { alive, handOver, labFor, revealEffect, textOf, type Lab } from "./figures";
 
 /** A piece of text, in two parts, round a value. */
-interface Bind {
-  readonly before: string;
+interface Bind extends Context {
   readonly was: string;
-  readonly after: string;
 }
 
 /** "at {300ms} partition": what stands round the value, and the value. */
@@ -21,12 +20,6 @@ export function bound(text: string, { before, was, after }: Bind, value: string)
   const piece = before + was + after, lines = text.split("\n----\n", 1)[0] ?? "", at = lines.indexOf(piece);
   if (at < 0 || lines.includes(piece, at + 1)) return undefined;
   return text.slice(0, at) + before + value + after + text.slice(at + piece.length);
-}
-
-/** Matches the value that a branch gives to a bind, in a line like the bind's own or in a `set` line. */
-export function valueInBranch(branch: string, { before, after }: Bind): RegExp {
-  const quoted = (text: string): string => text.replace(/\W/g, "\\$&"), ownLines = `^branch +${quoted(branch)}(?: .*)?\\n(?:(?!branch |----).*\\n)*`;
-  return new RegExp(`(${ownLines}(?:set (?:.* )?)?${quoted(before)})(\\S+)(?=${quoted(after)})`, "m");
 }
 
 const isMoved = (input: HTMLInputElement): boolean =>
@@ -104,7 +97,7 @@ class Varied {
     if (this.#frame || this.#coming || !conductor?.brought) return;
     if (conductor.branch === this.#shownBranch) return;
     this.#shownBranch = conductor.branch;
-    for (const control of this.#controls) control.show(control.bind && valueInBranch(conductor.branch, control.bind).exec(textOf(this.lab))?.[2]);
+    for (const control of this.#controls) control.show(control.bind && valueInBranch(textOf(this.lab), conductor.branch, control.bind));
   }
 
   // However fast it moves: once an animation frame, and the last place always.
@@ -116,13 +109,15 @@ class Varied {
 
   async #run(): Promise<void> {
     this.#frame = 0;
-    let text: string | undefined = textOf(this.lab);
+    let text = textOf(this.lab);
     // The figure stays on its branch, whose own value would override the reader's.
     const branch = this.lab.conductor?.branch ?? "";
     for (const { bind, value } of this.#controls) {
-      if (bind && text !== undefined) text = bound(text, bind, value)?.replace(valueInBranch(branch, bind), (_, lead: string) => lead + value);
+      if (!bind) continue;
+      const changed = bound(text, bind, value);
+      if (changed === undefined) return;
+      text = withValueInBranch(changed, branch, bind, value);
     }
-    if (text === undefined) return;
     this.#coming++;
     const conductor = await alive(this.lab), wrong = await conductor.open(text);
     this.#coming--;
