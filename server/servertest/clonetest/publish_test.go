@@ -72,6 +72,8 @@ func publish(t *testing.T) []string {
 		t.Fatal(err)
 	}
 	env := []string{"GIT_CONFIG_GLOBAL=" + config, "GIT_CONFIG_NOSYSTEM=1", "GOPRIVATE=quorumlab.invalid"}
+	// The same files then have the same module version, whose compiled packages Go's cache keeps.
+	env = append(env, "GIT_AUTHOR_DATE=2026-01-01T00:00:00Z", "GIT_COMMITTER_DATE=2026-01-01T00:00:00Z")
 	here := command{root(t), env}
 	here.must(t, "git", "init", "--quiet", "--bare", "--initial-branch=main", bare)
 	here.must(t, "git", "--git-dir="+bare, "--work-tree=.", "add", "--all")
