@@ -48,6 +48,12 @@ export function onceAlive(lab: Lab): Promise<Conductor> {
 /** The scenario that the page brought. */
 export const textOf = (lab: Lab): string => lab.querySelector('[slot="text"]')?.textContent ?? "";
 
+/** A branch's own lines in such a text, from its `branch` line on. It is empty for the main branch, which has no such line. */
+export function sectionOf(scenario: string, branch: string): string {
+  const [script = ""] = scenario.split("\n----\n", 1);
+  return script.split(/^(?=branch )/m).find((section) => /^branch +(\S+)/.exec(section)?.[1] === branch) ?? "";
+}
+
 /** The branch that a figure shows first. */
 export const branchOf = (lab: Lab): string => lab.getAttribute("branch") ?? "main";
 

@@ -1,8 +1,7 @@
 // A figure's steps: the paragraphs and list items whose first link sets its moment.
 
 import { parseMoment } from "../../model/engine/time";
-import { linesOfBranch } from "./branch-text";
-import { branchOf, textOf, type Lab } from "./figures";
+import { branchOf, sectionOf, textOf, type Lab } from "./figures";
 import type { Prediction } from "./predict";
 
 export interface Step {
@@ -23,7 +22,7 @@ export function stepsOf(spread: Element, lab: Lab): Step[] {
     if (!link) return [];
     const { moment: at = "", branch = branchOf(lab) } = link.dataset;
     const isReachedOtherwise = branch === branchOf(lab) || spread.querySelector(`.ql-predict[data-branch="${branch}"]`) !== null;
-    const lines = isReachedOtherwise ? [] : linesOfBranch(textOf(lab), branch);
+    const lines = isReachedOtherwise ? [] : sectionOf(textOf(lab), branch).split("\n").map((line) => line.replace(/^at \S+/, "").trim());
     const action = buttons.find((button) => lines.includes(button.dataset["act"]?.split("\n")[0] ?? ""));
     return [{ element, link, at, branch, action, forksAt: / at=(\S+)/.exec(lines[0] ?? "")?.[1] }];
   });

@@ -1,7 +1,7 @@
 // Sliders and switches bound to a piece of a scenario's text: the figure runs again as they move, and keeps its moment.
 
 import { amountOf } from "./amount";
-import { valueInBranch, withValueInBranch, type Context } from "./branch-text";
+import { valueInBranch, withValueInBranch, type Context } from "./branch-values";
 import { alive, handOver, labFor, revealEffect, textOf, type Lab } from "./figures";
 
 /** A piece of text, in two parts, round a value. */

@@ -1,22 +1,13 @@
-// Reads and edits one branch in the text of a figure's scenario.
+// Reads and changes the value that one branch of a figure's scenario gives to a control.
 
 import { escaped } from "../../base/syntax/patterns";
+import { sectionOf } from "./figures";
 
 /** The text on both sides of a value. */
 export interface Context {
   readonly before: string;
   readonly after: string;
 }
-
-/** A branch's own lines, from its `branch` line on. It is empty for the main branch, which has no such line. */
-function sectionOf(scenario: string, branch: string): string {
-  const [script = ""] = scenario.split("\n----\n", 1);
-  return script.split(/^(?=branch )/m).find((section) => /^branch +(\S+)/.exec(section)?.[1] === branch) ?? "";
-}
-
-/** The lines of a branch, without their times. */
-export const linesOfBranch = (scenario: string, branch: string): string[] =>
-  sectionOf(scenario, branch).split("\n").map((line) => line.replace(/^at \S+/, "").trim()).filter(Boolean);
 
 /** Matches up to the last value in a context, which is at the start of a line or in a `set` line. */
 const valuePattern = ({ before, after }: Context): RegExp => new RegExp(`^((?:.*\\n)*(?:set (?:.* )?)?${escaped(before)})(\\S+)(?=${escaped(after)})`);
