@@ -32,14 +32,14 @@ func (s *session) Challenge(r *schema.Request) (*schema.Run, error) {
 	return s.run(c.First()), nil
 }
 
-// undertake makes the session one that tries a challenge.
+// undertake makes the session one that tries a challenge. A check that is in progress goes on, since it has its own run.
 func (s *session) undertake(c *challenge.Challenge) error {
 	rec, err := c.Record()
 	if err != nil {
 		return err
 	}
 	b := &branch{name: scenario.Main, rec: rec, until: rec.Head().Now()}
-	*s = session{script: c.Start, branches: []*branch{b}, next: len(c.Start.Branches), challenge: c}
+	*s = session{script: c.Start, branches: []*branch{b}, next: len(c.Start.Branches), challenge: c, trial: s.trial, tried: s.tried}
 	s.show(b)
 	s.watch()
 	return nil

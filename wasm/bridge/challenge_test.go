@@ -232,6 +232,24 @@ func TestAnAttemptOfNobodyIsJudgedBesideTheRunWhichStaysAsItIs(t *testing.T) {
 	}
 }
 
+func TestACheckEndsAlthoughTheChallengeIsStartedOver(t *testing.T) {
+	p := newPage(t)
+	p.run("open a\n%s", threeServers)
+	crash := p.run("act a %d\ncrash n1", p.run("challenge a\n%s", anotherLeads).At)
+	var j judged
+	if p.ask(&j, "judge a %d events=1", p.run("act a %d\nrestart n1", crash.At).At); !j.More {
+		t.Fatalf("the check has already ended: %+v", j)
+	}
+	p.run("challenge a\n%s", anotherLeads)
+	for j.More {
+		j = judged{}
+		p.ask(&j, "judge a events=20")
+	}
+	if j.Verdict == nil || !j.Verdict.Reached {
+		t.Errorf("got %+v, want the verdict on the earlier attempt", j)
+	}
+}
+
 func TestTheActionsOfAVerdictWinAgainAsAnAttempt(t *testing.T) {
 	p := newPage(t)
 	p.run("open a\n%s", threeServers)

@@ -363,6 +363,19 @@ func TestAChallengeIsJudgedOnAFreshRun(t *testing.T) {
 	p.run(`localStorage.clear()`)
 }
 
+func TestAnAttemptCountsIfTheReaderStartsOverDuringItsCheck(t *testing.T) {
+	t.Parallel()
+	p := lesson(t, lessonSite(t), desktop)
+	p.click(`does(challenge(0), 'Start')`)
+	p.until("it has a figure of its own", `tried(0)?.querySelector('.ql-chip')`)
+	p.run(`await tried(0).conductor.act('crash n1');
+		Object.defineProperty(tried(0).figure.player.session, 'slice', {value: 1, writable: true});
+		toTheEnd(0).click();
+		does(challenge(0), 'Start over').click()`)
+	p.until("the win is saved", `challenge(0).querySelector('.ql-best').checkVisibility()`)
+	p.must("the new run has no verdict", `!verdict(0) && chips(0).includes('Crash a server 1 left')`)
+}
+
 func TestPlayPausesInAChallengeAndGivesTheVerdictAtItsDeadline(t *testing.T) {
 	t.Parallel()
 	p := lesson(t, lessonSite(t), desktop)

@@ -180,7 +180,7 @@ export class ChallengeRun {
     this.#near.textContent = named((won ? goals.at(-1)?.met : (goals.find((g) => !g.ok) ?? goals.at(-1))?.near) ?? "");
     const par = Number(this.box.form.dataset["par"] ?? 0);
     this.box.count.textContent = [say("actions", { n: did }), par ? say("par", { n: par }) : ""].filter(Boolean).join("; ");
-    this.#chips.show(standing);
+    this.#chips.show({ ...standing, locked: standing.locked.map(named) });
   }
 
   #named(text: string): string {
@@ -196,6 +196,7 @@ export class ChallengeRun {
     const lab = this.#lab;
     if (!lab || this.#busy) return;
     this.#busy = true;
+    const start = this.#starting;
     this.box.tell("", say("judging"));
     let conductor: Conductor, verdict: OnSeeds | undefined, attempt: { text: string; did: number }, record: (ended: OnSeeds) => LessonAttempt;
     try {
@@ -210,6 +211,8 @@ export class ChallengeRun {
     }
     if (!verdict) return;
     const recorded = record(verdict);
+    // After Start over, the attempt counts, but the figure shows another.
+    if (start !== this.#starting) return;
     if (!verdict.reached) return this.#miss(verdict, conductor);
     // The check may have run ahead of the playhead, so show the winning moment.
     this.#judged = `${conductor.text} ${verdict.event}`;
