@@ -59,5 +59,6 @@ function chapterCaption(view: View): Sentence | undefined {
   // A skipped wait is short to play, but what came before it is old.
   if (age > captionMs || stretches.some((s) => s.wait && s.chapter === i && s.to <= t)) return undefined;
   if (caption && !mine.has(event)) return { event, t: chapter.t, text: ended(caption), large: true };
-  return run.lines(event, 1)[0]?.event === event ? { ...say(view, event), large: true } : undefined;
+  // Somebody else may have acted since, while the room was paused.
+  return run.lines(event, 1)[0]?.event === event && (k === event || !run.actions.includes(k)) ? { ...say(view, event), large: true } : undefined;
 }

@@ -100,9 +100,15 @@ func durationOf(line string) string {
 	return " for " + d.Rounded().Readable()
 }
 
-// Clauses describes action lines of one moment, with a clause for each verb.
+// Clauses describes action lines of one moment, with a clause for each verb, most significant first. A fault that follows its
+// own repair is told after it, so that the last clause about anything is still true.
 func Clauses(lines []string) (clauses []string) {
 	lines = WithoutInternalHolds(lines)
+	for i, line := range lines {
+		if endedBy(line, lines[:i], false) {
+			return append(Clauses(lines[:i]), Clauses(lines[i:])...)
+		}
+	}
 	for _, a := range phrase.Actions(lines) {
 		own := slices.DeleteFunc(slices.Clone(lines), func(line string) bool { return verbOf(line) != a.Verb })
 		clauses = append(clauses, clauseOf(a, own))

@@ -58,6 +58,20 @@ func TestActionsAreGroupedAndDescribed(t *testing.T) {
 	}
 }
 
+func TestAFaultThatFollowsItsRepairInOneMomentIsToldLast(t *testing.T) {
+	for lines, want := range map[string]string{
+		"isolate n2; heal; partition n1 n3 | n2":     "n2 is isolated. The network heals. The network splits: n1 and n3 cannot reach n2",
+		"partition n1 | n2; heal":                    "The network splits: n1 cannot reach n2. The network heals",
+		"restart n1; crash n1":                       "n1 restarts. n1 crashes",
+		"pause n1; resume n1; pause n1; resume n1":   "n1 pauses. n1 resumes. n1 pauses. n1 resumes",
+		"crash n1; restart n1; crash n2; restart n2": "n1 and n2 crash. n1 and n2 restart",
+	} {
+		if got := strings.Join(faults.Clauses(strings.Split(lines, "; ")), ". "); got != want {
+			t.Errorf("%s:\n got %s\nwant %s", lines, got, want)
+		}
+	}
+}
+
 func countFaults(run *faults.Run) (n int) {
 	for _, c := range run.Changes {
 		if !c.Repair {
