@@ -332,7 +332,7 @@ export class Hand {
   async #part(groups: readonly string[][]): Promise<void> {
     const picked = await until("groups to pick", () => this.#all(".ql-menu .sides > output")[0]);
     const nameOf = (id: string): string => this.#all<HTMLButtonElement>(".ql-menu .sides button").find((b) => b.value === id)?.textContent ?? id;
-    const want = groups.map((g) => g.map(nameOf).join(" ")).join(" | ");
+    const want = groups.map((g) => g.map(nameOf).join(", ")).join(" | ");
     for (let i = 0; i < groups.length && picked.textContent !== want; i++) {
       if (i > 0) await press("Add a group", () => this.#all(".ql-menu .sides > button").find((b) => b.textContent === "Add a group"));
       const row = await until("a row of nodes", () => this.#all(".ql-menu .sides .sides")[i]);

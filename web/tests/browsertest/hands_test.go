@@ -307,7 +307,7 @@ func TestALineDrawnAcrossLinksCutsThem(t *testing.T) {
 		p.walk(kb.ArrowDown, `lab.shadowRoot.activeElement === row('Custom partition')`)
 		p.press(kb.Enter, kb.ArrowDown)
 		p.must("the keyboard is at a node", `lab.shadowRoot.activeElement.textContent === 'n1'`)
-		for get[bool](p, `$('.sides output').textContent !== 'n1 | n2 n3'`) {
+		for get[bool](p, `$('.sides output').textContent !== 'n1 | n2, n3'`) {
 			wrong := `[...$$('.sides button')].find(b => (b.textContent === 'n1') !== (b.getAttribute('aria-pressed') === 'true'))`
 			p.walk(kb.ArrowDown, `lab.shadowRoot.activeElement === `+wrong)
 			p.press(" ")

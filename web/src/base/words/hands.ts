@@ -110,7 +110,7 @@ export enum Words {
   twoSides = "split in two",
   pickGroups = "Custom partition",
   cut = "Cut",
-  groupsHelp = "each row’s selected nodes form a group, and the rest one more",
+  groupsHelp = "each row is a group; unselected servers form the last group",
   oneMoreGroup = "Add a group",
   oneLink = "Single link",
   drawing = "Drag a line across the links you want to cut. Click or press Escape to cancel.",

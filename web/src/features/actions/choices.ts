@@ -407,7 +407,7 @@ function cutChoices(view: View, hands: Hands): Choice[] {
     ...(view.frame.links?.some((l) => l.state === "cut") ? [row(Words.healEverything, "heal", "heal")] : []),
     "rule",
     ...(cutting ? [{ label: Words.drawLine, icon: "draw" as const, pick: () => hands.draw() }] : []),
-    ...(ids.length > 2 ? [row(`${minority.join(" ")} | ${majority.join(" ")}`, "cut", `partition ${minority.join(" ")} | ${majority.join(" ")}`, { detail: Words.twoSides })] : []),
+    ...(ids.length > 2 ? [row(`${minority.join(", ")} | ${majority.join(", ")}`, "cut", `partition ${minority.join(" ")} | ${majority.join(" ")}`, { detail: Words.twoSides })] : []),
     ...all.filter((n) => !isIsolated(n.id, view)).map((n) => row(Say.cutOff(withStatus(n, view)), "cut", isolation(n.id, view))),
     "rule",
     ...(ids.length > 2 ? [{

@@ -15,7 +15,8 @@ export type NameOf = (id: string) => string;
 const nodeButton = (id: string, nameOf: NameOf, on: boolean, press: () => void): HTMLButtonElement =>
   h("button", { type: "button", class: "ql-b", value: id, "aria-pressed": String(on), click: press }, nameOf(id));
 
-const withNames = (selection: string, nameOf: NameOf): string => selection.replace(/[^ ,|]+/g, (id) => nameOf(id));
+const withNames = (selection: string, nameOf: NameOf): string =>
+  selection.split(" | ").map((group) => group.split(/[ ,]/).map((id) => nameOf(id)).join(", ")).join(" | ");
 
 /** A row of toggle buttons for selecting nodes. */
 export function pickNodes(name: string, nodes: readonly string[], first: readonly string[], nameOf: NameOf): NodePicker {

@@ -5,6 +5,7 @@ import type { Chapter, Verdict } from "../../base/bridge/schema";
 import { fill, h, setAttr, setText } from "../../base/dom/dom";
 import { icon, type IconName } from "../../drawing/draw/index";
 import { make } from "../../drawing/draw/svg";
+import { named } from "../../model/engine/names";
 import { moment } from "../../model/engine/time";
 import { button } from "../../figure/play-buttons";
 import { speedText } from "../../figure/speed";
@@ -86,11 +87,11 @@ export class Chapters implements Part {
   }
 
   update(view: View): void {
-    const { story, k, t, speed } = (this.#view = view), scale = (this.#scale = new Scale(view)), { chapters, end } = scale;
-    const at = chapterAt(chapters, k), title = chapters[at]?.title ?? "";
+    const { story, k, t, speed, nodes } = (this.#view = view), scale = (this.#scale = new Scale(view)), { chapters, end } = scale;
+    const at = chapterAt(chapters, k), title = named(chapters[at]?.title ?? "", nodes);
     if (story !== this.#story) this.#marksKey = "";
     this.#story = story;
-    this.#drawNames(scale, k, at);
+    this.#drawNames(scale, view, at);
     this.#drawMarks(scale, t);
     const x = Math.min((at + 1) / chapters.length, Math.max(at / chapters.length, scale.place(t))), bars = this.#played;
     while (bars.children.length > at + 1) bars.lastElementChild?.remove();
@@ -114,10 +115,10 @@ export class Chapters implements Part {
     setText(this.#progress, skipping ?? (title ? `${Say.nthOf(at + 1, chapters.length)} · ${moment(t)}` : moment(t)));
   }
 
-  #drawNames({ chapters, stretches }: Scale, k: number, at: number): void {
+  #drawNames({ chapters, stretches }: Scale, { k, nodes }: View, at: number): void {
     const names = chapters.map((c, i) => {
       const wait = stretches[i]?.reduce((sum, s) => (s.wait ? sum + s.to - s.from : sum), 0) ?? 0, harm = c.harm && c.harm.event <= k ? c.harm.text : "";
-      return { verdict: verdictAt(c, k, this.#story?.outcome?.verdict), title: harm ? `${c.title} (${harm})` : c.title, sign: verbIcons[c.icon ?? ""], when: wait < labeledWait ? moment(c.t) : `${moment(c.t)}, ${Say.skips(hms(wait))}` };
+      return { verdict: verdictAt(c, k, this.#story?.outcome?.verdict), title: named(harm ? `${c.title} (${harm})` : c.title, nodes), sign: verbIcons[c.icon ?? ""], when: wait < labeledWait ? moment(c.t) : `${moment(c.t)}, ${Say.skips(hms(wait))}` };
     }).filter((n) => n.title);
     const key = JSON.stringify([names, at]), list = this.#names;
     if (key === this.#namesKey) return;
