@@ -50,7 +50,8 @@ export class Driver extends SharedHands implements Executor {
   get forbidsChanges(): string | undefined {
     if (this.room.state.ended) return RoomWords.over;
     const may = this.me?.may, unrestricted = may?.act && !may.lock.length && may.net === undefined;
-    return unrestricted && this.drives ? undefined : Words.mayNotChange;
+    if (!unrestricted) return Words.mayNotChange;
+    return this.drives ? undefined : Words.mayNotRerun;
   }
 
   /** Whether this is the one page that does what a run needs without being asked. */

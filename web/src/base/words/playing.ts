@@ -10,6 +10,7 @@ export enum Words {
   dismiss = "Dismiss",
   changed = "Someone has changed this run, so it may no longer match the scenario’s description.",
   mayNotChange = "The teacher hasn’t given you permission to change this run.",
+  mayNotRerun = "Incidents and settings move playback for everyone, and the teacher hasn’t given you control of playback.",
   someone = "Someone",
 }
 
