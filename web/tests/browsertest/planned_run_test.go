@@ -55,7 +55,7 @@ func TestATeacherChangesAPlannedRunWithoutRevealingItsFuture(t *testing.T) {
 
 	teacher.usesControl(".incidents button", "Kill after deciding")
 	both("the incident plays, and then stops", `!lab.room.state.running && lab.room.view?.t > 100000 && lab.room.mirror.now < 20e6 &&
-		$('.chapters ol').textContent.includes('Coordinator crashes') && !(`+timelineHasPoll+`)`)
+		$('.chapters ol').textContent.includes('n1 crashes') && !(`+timelineHasPoll+`)`)
 	student.must("the crash is the incident's", `lab.room.mirror.script().then(s => s.includes('drop held'))`)
 
 	teacher.usesControl(".incidents button", "Start over")
