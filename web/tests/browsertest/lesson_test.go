@@ -367,7 +367,7 @@ func TestAnAttemptCountsIfTheReaderStartsOverDuringItsCheck(t *testing.T) {
 	t.Parallel()
 	p := lesson(t, lessonSite(t), desktop)
 	p.click(`does(challenge(0), 'Start')`)
-	p.until("it has a figure of its own", `tried(0)?.querySelector('.ql-chip')`)
+	p.until("its figure is open", `tried(0)?.querySelector('.ql-chip')`)
 	p.run(`await tried(0).conductor.act('crash n1');
 		Object.defineProperty(tried(0).figure.player.session, 'slice', {value: 1, writable: true});
 		toTheEnd(0).click();
