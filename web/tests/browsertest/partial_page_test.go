@@ -16,8 +16,9 @@ func TestNothingMovesWhereAPageArrivesInPieces(t *testing.T) {
 	t.Parallel()
 	requireRelease(t)
 	for path, marks := range map[string][]string{
-		"/play/raft/leader-crash": {`data-opens="share"`, `class="narr`, `class="st `, `class="ql-transport`, `</ql-first>`},
-		"/lessons/health-checks":  {`href="/play"`, `class="ql-site-end`, `class="scoreboard`, `class="narr`, `class="ql-ctl bar`, `</ql-first>`, ` data-step=`},
+		"/play/raft/leader-crash":  {`data-opens="share"`, `class="narr`, `class="st `, `class="ql-transport`, `</ql-first>`},
+		"/embed/raft/leader-crash": {`title="Writes committed`, `title="n1 is elected"`, `title="n1 restarts"`, `class="ql-b acting"`, `</ql-first>`},
+		"/lessons/health-checks":   {`href="/play"`, `class="ql-site-end`, `class="scoreboard`, `class="narr`, `class="ql-ctl bar`, `</ql-first>`, ` data-step=`},
 	} {
 		for _, size := range []sight{desktop, phone} {
 			size.allow = ".wasm was preloaded using link preload but not used" // the page is served without its scripts
