@@ -60,7 +60,10 @@ func runJob(dir string, j job, out io.Writer) *result {
 	if len(lines.pending) > 0 {
 		io.WriteString(lines, "\n")
 	}
-	if r.err != nil && cmd.ProcessState == nil {
+	if r.err == nil && j.samples {
+		r.err = r.checkSamples()
+	}
+	if r.err != nil && (cmd.ProcessState == nil || cmd.ProcessState.Success()) {
 		io.WriteString(out, r.err.Error()+"\n")
 	}
 	return r

@@ -10,7 +10,7 @@
 // "lessons" and a few others to the engines that use the file, and to the lessons with their figures. The flag -n prints the plan.
 //
 // The selection becomes a -run pattern for each package. The other half gives the same pattern to -skip, so the two halves together
-// cover every test.
+// cover every test. The exception is the table's sweeps, of which the second half runs only samples. The flag -sweeps runs those.
 //
 // It imports only the standard library, so that it compiles quickly in a fresh clone.
 package main
@@ -30,7 +30,8 @@ type options struct {
 	root         string // of the repository
 	goCommand    string
 	since        string
-	rest, dryRun bool
+	rest, sweeps bool
+	dryRun       bool
 
 	before, beside, after string // make targets, separated by spaces
 }
@@ -42,6 +43,7 @@ func main() {
 	o := options{root: "."}
 	flag.StringVar(&o.since, "since", "", "select tests by what changed since this `revision` (default: the upstream branch)")
 	flag.BoolVar(&o.rest, "rest", false, "run the tests that a run without this flag leaves out")
+	flag.BoolVar(&o.sweeps, "sweeps", false, "run the sweeps, of which -rest runs only samples")
 	flag.BoolVar(&o.dryRun, "n", false, "print the plan, its commands and the suites that it leaves out, without running anything")
 	flag.StringVar(&o.before, "before", "", "make `targets` that must succeed before any test runs")
 	flag.StringVar(&o.beside, "beside", "", "make `targets` to start once all tests have started, as cores become free")
@@ -61,7 +63,7 @@ func main() {
 	}
 }
 
-// run plans one half of the tests and runs it.
+// run plans one half of the tests, or the sweeps, and runs that.
 func run(o options, t table, out io.Writer) error {
 	start := time.Now()
 	repo, err := loadRepository(o.root, o.goCommand)
@@ -77,18 +79,25 @@ func run(o options, t table, out io.Writer) error {
 	}
 	p := newPlan(t, repo, changed.paths)
 	setup, jobs := p.schedule(o.goCommand, o.rest)
+	if o.sweeps {
+		setup, jobs = nil, p.scheduleSweeps(o.goCommand)
+	}
 	jobs = append(jobs, makeJobs(o.beside)...)
 	setup, after := append(makeJobs(o.before, p.vetVariable(o.rest)), setup...), makeJobs(o.after)
 
 	fmt.Fprintln(out, changed.summary)
-	if o.rest {
-		fmt.Fprintln(out, "Running the tests that `make test` leaves out.")
-	} else {
+	switch {
+	case o.sweeps:
+		fmt.Fprintln(out, "Running the sweeps.")
+	case o.rest:
+		fmt.Fprintln(out, "Running the tests that `make test` leaves out, with samples of the sweeps. `make test-sweeps` runs those whole.")
+	default:
 		p.printSelected(out)
 	}
+	firstHalf := !o.rest && !o.sweeps
 	if o.dryRun {
 		printCommands(out, slices.Concat(setup, jobs, after))
-		if !o.rest {
+		if firstHalf {
 			p.printLeftOut(out)
 		}
 		return nil
@@ -104,7 +113,7 @@ func run(o options, t table, out io.Writer) error {
 	if v.failed() {
 		return errFailed
 	}
-	if !o.rest {
+	if firstHalf {
 		fmt.Fprintln(out, "`make test-all` runs the remaining tests, and `make test-plan` lists them.")
 	}
 	return nil

@@ -9,7 +9,7 @@ import (
 )
 
 // A plan is what make test runs for a set of changed files. What make test-all runs is never listed: it is the same -run
-// patterns given to -skip, so the two halves cover every test, including those that the planner does not know about.
+// patterns given to -skip, so the two halves cover every test but the sweeps, including those that the planner does not know about.
 type plan struct {
 	table    table
 	repo     *repository

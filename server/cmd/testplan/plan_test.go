@@ -77,6 +77,8 @@ func TestAStaleNameInTheTableIsAnError(t *testing.T) {
 		"protocols: there is no suite named gone":     func(t *table) { t.rules[1].narrowed[0] = "gone" },
 		"no protocol named log":                       func(t *table) { t.sampleProtocols[0] = "log" },
 		"no lesson named gone":                        func(t *table) { t.sampleLessons[0] = "gone" },
+		"sweeps: web/pages has no test named TestHo":  func(t *table) { t.sweeps = []sweep{{pkg: "web/pages", tests: []string{"TestHo"}}} },
+		"sweeps: gone has no test named TestHome":     func(t *table) { t.sweeps = []sweep{{pkg: "gone", tests: []string{"TestHome"}}} },
 		"seconds: there is no package in gone":        func(t *table) { t.seconds["gone"] = 1 },
 	} {
 		spoiled := fixtureTable()

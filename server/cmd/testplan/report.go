@@ -25,7 +25,7 @@ func (p *plan) printSelected(out io.Writer) {
 
 // printLeftOut prints the suites that make test leaves to make test-all, and which changes would have selected them.
 func (p *plan) printLeftOut(out io.Writer) {
-	fmt.Fprintln(out, "\nSkipped because no change selects them; `make test-all` runs these:")
+	fmt.Fprintln(out, "\nSkipped because no change selects them; `make test-all` runs these, with samples of their sweeps:")
 	columns := tabwriter.NewWriter(out, 0, 0, 2, ' ', 0)
 	printed := set{}
 	for _, s := range p.table.suites {

@@ -16,6 +16,7 @@ type job struct {
 	exclusive bool // it must not run beside another such job
 
 	test     bool     // the command is go test
+	samples  bool     // it runs the samples of sweeps
 	testArgs []string // -args and what follows it, if anything
 }
 
@@ -23,6 +24,17 @@ func testJob(goCommand string, seconds float64, filter, packages []string, testA
 	// make test runs go vet by itself. The timeout is for a test that hangs: the browser tests last as long as all of make test-all.
 	args := slices.Concat([]string{goCommand, "test", "-vet=off", "-timeout=80m"}, filter, packages, testArgs)
 	return job{name: shellCommand(args), args: args, seconds: seconds, test: true, testArgs: testArgs}
+}
+
+// packageJob tests one package. The share is the approximate fraction of its tests that the filter selects.
+func (p *plan) packageJob(goCommand, dir string, share float64, filter []string, testArgs ...string) job {
+	j := testJob(goCommand, max(p.table.seconds[dir]*share, 1), filter, []string{"./" + dir}, testArgs...)
+	j.exclusive = slices.Contains(p.table.exclusive, dir)
+	return j
+}
+
+func sortLongestFirst(jobs []job) {
+	slices.SortStableFunc(jobs, func(a, b job) int { return cmp.Compare(b.seconds, a.seconds) })
 }
 
 func makeJob(args ...string) job {
@@ -54,24 +66,23 @@ func (p *plan) vetVariable(rest bool) string {
 func (p *plan) schedule(goCommand string, rest bool) (setup, jobs []job) {
 	var quick []string // whole packages, which share one go command
 	for _, dir := range slices.Sorted(maps.Keys(p.packages)) {
-		selected, seconds := p.packages[dir], p.table.seconds[dir]
-		exclusive := slices.Contains(p.table.exclusive, dir)
-		add := func(share float64, filter []string, testArgs ...string) {
-			j := testJob(goCommand, max(seconds*share, 1), filter, []string{"./" + dir}, testArgs...)
-			j.exclusive = exclusive
-			jobs = append(jobs, j)
-		}
+		selected := p.packages[dir]
 		switch flags, share := p.half(dir, rest); {
 		case share == 0:
-		case len(flags) == 0 && seconds == 0 && !exclusive:
+		case len(flags) == 0 && p.table.seconds[dir] == 0 && !slices.Contains(p.table.exclusive, dir):
 			quick = append(quick, "./"+dir)
 		default:
-			add(share, flags)
+			jobs = append(jobs, p.packageJob(goCommand, dir, share, flags))
+		}
+		if samples := p.samplesIn(dir); rest && samples != "" {
+			j := p.packageJob(goCommand, dir, 0, []string{"-run=" + samples})
+			j.samples = true
+			jobs = append(jobs, j)
 		}
 		if !rest && len(selected.every) > 0 {
 			share := float64(len(selected.every)) / float64(len(p.repo.packages[dir].tests))
 			filter := []string{"-run=" + pattern(nil, selected.every)}
-			add(share, filter, "-args", "-every")
+			jobs = append(jobs, p.packageJob(goCommand, dir, share, filter, "-args", "-every"))
 		}
 	}
 	var lint []string
@@ -86,7 +97,7 @@ func (p *plan) schedule(goCommand string, rest bool) (setup, jobs []job) {
 		j.name, j.seconds = "make staticcheck", 10+float64(len(lint))
 		jobs = append(jobs, j)
 	}
-	slices.SortStableFunc(jobs, func(a, b job) int { return cmp.Compare(b.seconds, a.seconds) })
+	sortLongestFirst(jobs)
 	if len(quick) > 0 {
 		// Last, because go test spreads these over all cores by itself and so fills the time until the long jobs end.
 		jobs = append(jobs, testJob(goCommand, 0, nil, quick))
@@ -101,16 +112,20 @@ func (p *plan) schedule(goCommand string, rest bool) (setup, jobs []job) {
 // only if there is nothing to run.
 func (p *plan) half(dir string, rest bool) (flags []string, share float64) {
 	selected, all := p.packages[dir], len(p.repo.packages[dir].tests)
-	run := pattern(selected.whole, selected.parts)
+	whole := maps.Clone(selected.whole)
+	if rest {
+		maps.Copy(whole, p.table.sweepsIn(dir)) // so that they are skipped too
+	}
+	run := pattern(whole, selected.parts)
 	switch {
-	case len(selected.whole) == all && rest, len(selected.whole) < all && run == "" && !rest:
+	case len(whole) == all && rest, len(whole) < all && run == "" && !rest:
 		return nil, 0
-	case len(selected.whole) == all, run == "":
+	case len(whole) == all, run == "":
 		return nil, 1
 	case rest:
-		return []string{"-skip=" + run}, float64(all-len(selected.whole)) / float64(all)
+		return []string{"-skip=" + run}, float64(all-len(whole)) / float64(all)
 	}
-	return []string{"-run=" + run}, min(float64(len(selected.whole)+len(selected.parts))/float64(all), 1)
+	return []string{"-run=" + run}, min(float64(len(whole)+len(selected.parts))/float64(all), 1)
 }
 
 // needs returns the make targets that the tests of one half require.

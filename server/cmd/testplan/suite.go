@@ -14,6 +14,7 @@ type table struct {
 	suites []suite
 	core   rule   // applies whatever has changed
 	rules  []rule // the first that matches a changed path applies; a path that matches none selects everything
+	sweeps []sweep
 
 	// The protocols and lessons to which the core and rules with scope sample narrow a suite.
 	sampleProtocols, sampleLessons []string
@@ -138,6 +139,12 @@ func (t table) validate(repo *repository) error {
 		}
 		for _, name := range s.tests {
 			expect(slices.Contains(p.tests, name) || len(p.testFiles[name]) > 0, "suite %s: %s has no test or file of tests named %s", s.name, s.pkg, name)
+		}
+	}
+	for _, s := range t.sweeps {
+		for _, name := range s.tests {
+			p := repo.packages[s.pkg]
+			expect(p != nil && slices.Contains(p.tests, name), "sweeps: %s has no test named %s", s.pkg, name)
 		}
 	}
 	for _, r := range append([]rule{t.core}, t.rules...) {

@@ -9,6 +9,7 @@ func projectTable() table {
 			narrowed: []string{"engines", "lessons", "wasm", "drawing"},
 		},
 		rules:           rules(),
+		sweeps:          sweeps(),
 		sampleProtocols: []string{"paxos", "twophase"},
 		sampleLessons:   []string{"elections"},
 		// Packages that mostly wait, such as server/rooms, are not listed: they should not have a core to themselves.
@@ -265,11 +266,62 @@ func suites() []suite {
 			"recording_test.go", "slow_frames_test.go", "starters_test.go",
 		}},
 		{name: "browser-rooms", pkg: browser, tests: []string{"class_walk_test.go"}},
+		{name: "browser-rooms", pkg: "web/tests/roomtest", tests: []string{"class_walk_test.go"}},
 		{name: "browser-room-entry", pkg: browser, tests: []string{"desk_test.go", "door_test.go", "plan_test.go"}},
 		{name: "browser-rooms", pkg: browser, tests: []string{
 			"delivery_test.go", "poll_answer_test.go", "named_poll_test.go", "question_focus_test.go", "door_test.go", "ended_test.go", "faces_test.go", "guests_test.go", "late_test.go", "locks_test.go",
 			"invite_test.go", "class_drawer_test.go", "markup_test.go", "meeting_test.go", "moments_test.go", "onward_test.go", "places_test.go", "plan_test.go", "projector_test.go", "roles_test.go",
 			"planned_challenge_test.go", "planned_run_test.go", "presence_test.go", "gradebook_test.go", "results_test.go", "together_test.go", "rooms_test.go", "silence_test.go", "staged_room_test.go", "tables_test.go", "teaching_plan_test.go", "upgrade_test.go", "client_address_test.go",
+		}},
+	}
+}
+
+// sweeps are the tests of which make test-all runs at most a sample.
+func sweeps() []sweep {
+	return []sweep{
+		// On every protocol. The core has a sample of all but the last.
+		{pkg: "web/tests/drawtest", tests: []string{"TestNoWordCoversANodeOrAWordInTheFramesOfAnyScenario"}},
+		{pkg: "protocols/analysis/experiment", tests: []string{"TestEveryExperimentGivesWhatWasPublished"}},
+		{pkg: "protocols/all", tests: []string{"TestASearchFindsEveryKnownMistakeAndItsShortestRunIsKept", "TestWhatIsFoundFromTheEndOfAnyScenarioIsPlayedByItsText"}},
+
+		// On many programs, each with many seeds
+		{pkg: "lessons/labs", tests: []string{"TestLabs", "TestMutantsLosePoints"}, sample: "^(at-most-once-rpc|two-phase-commit)$"},
+		{pkg: "protocols/gotest", tests: []string{"TestStateThatCannotBeReadIsNeitherAPassNorAnAlarm"}, sample: "^(term|misleading_log)$"},
+		{pkg: "protocols/maelstrom", tests: []string{"TestCorrectNodesPassAndRepeat"}, sample: "^(1|lin-kv)$"},
+		{pkg: "protocols/play/roleplay", tests: []string{"TestRounds"}, sample: "^twophase$"},
+		{pkg: "protocols/search/random", tests: []string{"TestTheMistakesOfProtocolsAreFoundAndMadeSmall"}, sample: "^(no-replies|gives-up|forgets-decision)$"},
+		{pkg: "protocols/simtest", tests: []string{"TestRandomCrashesFindBugsAtASaveAndPassCorrectCode"}, sample: "^(one_save|two_saves|reply_before_saving)$"},
+		{pkg: "protocols/models/transactions/internal/db", tests: []string{"TestHermitageTable"}, sample: "^PostgreSQL_(read_committed|serializable)$"},
+
+		// On many designs and seeds
+		{pkg: "protocols/compose", tests: []string{
+			"TestRetryStormsDoubleChargesAndFailoversHoldOnSixSeeds",
+			"TestTheCacheScenariosHoldOnOtherSeeds",
+			"TestTheDualWriteAndTheOutboxOnOtherSeeds",
+			"TestTwoPhaseCommitExamplesOnOtherSeeds",
+		}},
+		{pkg: "protocols/compose/edit", tests: []string{"TestRandomGesturesKeepASagaWhole", "TestSettingKeysAndConnectingCommute"}},
+		{pkg: "protocols/compose/exercise", tests: []string{"TestGradesOfMutantsAgreeWithARandomSweep"}},
+		{pkg: "protocols/compose/inspect", tests: []string{"TestTheFastVerdictEqualsTheRecordedOne"}, sample: "^(cache-leases|job-queue|multi-region)"},
+
+		// Random walks. The core has one through a term.
+		{pkg: "web/tests/roomtest", tests: []string{"TestAClassStaysTogetherOnARandomWalk"}, sample: "^seed=1$"},
+		{pkg: browser, tests: []string{"TestAClassStaysTogetherOnARandomWalk", "TestAStudentsWorkSurvivesARandomWalk"}},
+
+		// On many pages
+		{pkg: browser, tests: []string{"TestAxeFindsNothingAndNothingScrollsSidewaysOnAnyPageOrState"},
+			sample: "^state$/^(home|teach|labs|a_sandbox|an_end_card|a_frame|a_class|a_question_at_a_seat|a_lesson_in_which_all_is_asked_and_answered)$"},
+		{pkg: browser, tests: []string{"TestNothingMovesWhileTheFigureComesAlive"}, sample: "^(home|elections|saga)$"},
+
+		// In Firefox and WebKit, the longest flows that browsertest or statictest has for Chromium
+		{pkg: "web/tests/crosstest", tests: []string{
+			"TestEveryBrowserCausesWriteSkewAndRerunsItAtSerializable",
+			"TestEveryBrowserDragsAPinAndMovesItByKeys",
+			"TestEveryBrowserFindsABadRunAndChartsHowLikelyItWas",
+			"TestEveryBrowserFollowsALostOrderAndFixesTheCheckout",
+			"TestEveryBrowserNamesTheLineOfAPastedConfigurationThatLosesData",
+			"TestEveryBrowserOpensAnExportedSite",
+			"TestEveryBrowserRunsAnExperimentAndShowsAnExample",
 		}},
 	}
 }

@@ -26,14 +26,16 @@ func loadProject(t *testing.T) *repository {
 func TestProjectTable(t *testing.T) {
 	repo := loadProject(t)
 
-	t.Run("every test is in one half, or is split between them", func(t *testing.T) {
+	t.Run("but for the sweeps, every test is in one half, or is split between them", func(t *testing.T) {
+		withoutSweeps := projectTable()
+		withoutSweeps.sweeps = nil
 		changes := []string{"README.md", "unknown", "protocols/raft/raft.go", "protocols/kit/lives/lives.go"}
 		for _, r := range projectTable().rules {
 			first := repo.glob(r.paths[0])[0]
 			changes = append(changes, first, first+"/file")
 		}
 		for _, changed := range changes {
-			p := newPlan(projectTable(), repo, []string{changed})
+			p := newPlan(withoutSweeps, repo, []string{changed})
 			first, rest := filters(p, false), filters(p, true)
 			for dir, pkg := range repo.packages {
 				if len(pkg.testFiles) > 0 && !complementary(first[dir], rest[dir]) {
