@@ -2,6 +2,7 @@
 
 import type { RoomResults } from "../../src/assembly/room/records";
 import type { Done, Pass } from "../../src/clients/room-client/model";
+import { narrate } from "../../src/figure/headline";
 import { args, expect, run, until } from "./harness/device";
 import { agree, Viewer } from "./harness/viewer";
 
@@ -52,6 +53,24 @@ const cases: Record<string, () => Promise<void>> = {
     await agree(teacher, await teacher.admit("Ana"));
     const { view } = room;
     expect("the command has come", view && [view.run.event(view.k)?.k !== "action", view.run.timeOf(view.k)], [true, 100_000]);
+  },
+
+  // The headline names one person, so it may not sum up what two did in one moment.
+  async twoAuthors() {
+    const teacher = await Viewer.open({ scenario: "cluster raft nodes=5 seed=5\n", at: [500_000], can: mayAct }), { room, figure } = teacher;
+    Object.defineProperty(figure.element, "clientWidth", { value: 800 }); // a hidden figure has no story
+    const ana = await teacher.admit("Ana"), ben = await teacher.admit("Ben");
+    const chapter = (): string | undefined => room.view?.story?.chapters.find((c) => c.icon === "crash")?.title;
+    const headlineAfter = async (student: Viewer, node: string): Promise<string> => {
+      const before = chapter();
+      await succeeds(student.room.act(`crash ${node}`));
+      await until(`the story has the crash of ${node}`, () => chapter() && chapter() !== before);
+      const { view } = room, headline = view && narrate(view, 0).find((s) => s.large);
+      return `${headline && view.authors?.get(headline.event)?.name}: ${headline?.text.match(/n\d/g)?.join()}`;
+    };
+    await headlineAfter(ana, "n1");
+    expect("the headline of one person's actions", await headlineAfter(ana, "n2"), "Ana: n1,n2");
+    expect("the headline of two people's actions", await headlineAfter(ben, "n3"), "Ben: n3");
   },
 
   // Three owners hold an election by hand.

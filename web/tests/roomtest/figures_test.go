@@ -12,7 +12,7 @@ func TestTheFiguresOfARoomShowTheSameRun(t *testing.T) {
 	testinput.Files(t, "../../node_modules/linkedom")
 	s := startSite(t)
 	for _, name := range []string{
-		"sameMoment", "owners", "presentedAttempt", "claimedWin", "unwatchedAttempt", "keptSolution", "solutionOutlastsThePage",
+		"sameMoment", "twoAuthors", "owners", "presentedAttempt", "claimedWin", "unwatchedAttempt", "keptSolution", "solutionOutlastsThePage",
 		"differing", "nextScenario", "slowPage",
 	} {
 		t.Run(name, func(t *testing.T) { s.runWithDevices(t, "figures.ts", name) })

@@ -110,9 +110,8 @@ export abstract class SharedHands implements Omit<Executor, "play" | "incident">
     const { people, mirror, me } = this.room, acts = mirror?.authors ?? mirror?.acts ?? none;
     if (this.#told?.acts !== acts || this.#told.people !== people) {
       const authors = new Map<number, Author>(), mine = new Set<number>();
-      const pairs = mirror?.authors ?? (mirror?.acts ?? none).flatMap((a) => (a.refused ? [] : [a.event, a.by]));
-      for (let i = 0; i < pairs.length; i += 2) {
-        const [event = 0, by = 0] = pairs.slice(i, i + 2), who = people[by - 1];
+      for (const [event, by] of mirror?.authorsByEvent() ?? []) {
+        const who = people[by - 1];
         if (who) authors.set(event, who);
         if (who && by === me) mine.add(event);
       }

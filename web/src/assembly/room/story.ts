@@ -1,6 +1,6 @@
 // The story of a room's run, up to the moment that the room has reached. It has no pacing, since the room's clock sets the speed.
 
-import type { Story } from "../../base/bridge/schema";
+import type { Chapter, Story } from "../../base/bridge/schema";
 import type { Figure } from "../../figure/figure";
 import { storyUpTo, type PacedStory } from "../../model/view/paced";
 import type { Mirror } from "../../clients/room-client/mirror";
@@ -78,7 +78,7 @@ export class RoomStory {
     if (!visible) return;
     if (edits === mirror.edits) {
       const ending = story?.outcome && { outcome: story.outcome, last: k };
-      [this.#story, this.#fetched, this.#fetchedPaused] = [story && { chapters: story.chapters, ticks: story.ticks, stretches: [], ...ending }, k, paused];
+      [this.#story, this.#fetched, this.#fetchedPaused] = [story && { chapters: withoutJointCaptions(story.chapters, mirror), ticks: story.ticks, stretches: [], ...ending }, k, paused];
       void this.#completeSteps(() => ask(" causes"));
     }
     figure.redraw();
@@ -96,6 +96,16 @@ export class RoomStory {
     this.#story = { ...story, outcome: told?.outcome ?? { ...outcome, pending: false } };
     this.figure.redraw();
   }
+}
+
+/** A caption sums up the actions of its moment, and is shown with one name. If several people acted, each action keeps its own sentence. */
+function withoutJointCaptions(chapters: readonly Chapter[], mirror: Mirror): Chapter[] {
+  const authorsAt = new Map<number, Set<number>>();
+  for (const [event, by] of mirror.authorsByEvent()) {
+    const t = mirror.run.timeOf(event);
+    authorsAt.set(t, (authorsAt.get(t) ?? new Set<number>()).add(by));
+  }
+  return chapters.map((c) => ((authorsAt.get(c.t)?.size ?? 0) > 1 ? { ...c, caption: "" } : c));
 }
 
 /** Whether a run has had a sandbox's warm-up, with load and no other actions. A warm-up has no chapters. */

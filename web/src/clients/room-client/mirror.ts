@@ -53,6 +53,13 @@ export class Mirror extends Session {
   /** The run from its first event on, as far as it is told, while the one shown begins later. */
   #past: RunModel | undefined;
 
+  /** The participant behind each action, by its event. */
+  authorsByEvent(): Map<number, number> {
+    const pairs = this.authors ?? this.acts.flatMap((a) => (a.refused ? [] : [a.event, a.by])), authors = new Map<number, number>();
+    for (let i = 0; i < pairs.length; i += 2) authors.set(pairs[i] ?? 0, pairs[i + 1] ?? 0);
+    return authors;
+  }
+
   /** Mirrors a room's branch, up to the moment that it shows. Gives the last event before that. */
   async join(room: number, b: number, root: number, at: At = [0]): Promise<number> {
     this.root = root;
