@@ -16,7 +16,7 @@ func projectTable() table {
 		// web/tests/roomtest is, because it would otherwise start last and run alone.
 		seconds: map[string]float64{
 			browser: 2000, "server/servertest/clonetest": 300, "web/tests/crosstest": 210, "web/tests/drawtest": 130, "wasm": 100,
-			"server/internal/program": 80, "lessons": 95, "lessons/labs": 60,
+			"server/internal/program": 80, "wasm/answer": 40, "lessons": 95, "lessons/labs": 60,
 			"protocols/all": 60, "protocols/analysis/experiment": 20, "protocols/gotest": 70, "protocols/raft": 40, "protocols/search": 35, "protocols/search/random": 35,
 			"server/cmd/package": 15, "web/tests/statictest": 60, "web/tests/roomtest": 100,
 		},
@@ -279,19 +279,27 @@ func suites() []suite {
 // sweeps are the tests of which make test-all runs at most a sample.
 func sweeps() []sweep {
 	return []sweep{
-		// On every protocol. The core has a sample of all but the last.
+		// On every protocol or lesson, with a sample in the core
+		{pkg: "wasm", tests: []string{"TestEachScenarioIsTheSameRunNativelyAndAsWebAssembly"}},
+		{pkg: "lessons", tests: []string{"TestNoChallengeIsWonByChance"}},
 		{pkg: "web/tests/drawtest", tests: []string{"TestNoWordCoversANodeOrAWordInTheFramesOfAnyScenario"}},
 		{pkg: "protocols/analysis/experiment", tests: []string{"TestEveryExperimentGivesWhatWasPublished"}},
-		{pkg: "protocols/all", tests: []string{"TestASearchFindsEveryKnownMistakeAndItsShortestRunIsKept", "TestWhatIsFoundFromTheEndOfAnyScenarioIsPlayedByItsText"}},
+		{pkg: "protocols/all", tests: []string{"TestASearchFindsEveryKnownMistakeAndItsShortestRunIsKept"}},
+
+		// On every protocol or platform
+		{pkg: "protocols/all", tests: []string{"TestWhatIsFoundFromTheEndOfAnyScenarioIsPlayedByItsText"}},
+		{pkg: "wasm/answer", tests: []string{"TestSandboxes", "TestCardsAfterRandomClicks"}, sample: "^(raft|multi-paxos|twophase|saga)$"},
+		{pkg: "server/cmd/package", tests: []string{"TestTheProgramCompilesForEveryPlatform"}},
 
 		// On many programs, each with many seeds
 		{pkg: "lessons/labs", tests: []string{"TestLabs", "TestMutantsLosePoints"}, sample: "^(at-most-once-rpc|two-phase-commit)$"},
 		{pkg: "protocols/gotest", tests: []string{"TestStateThatCannotBeReadIsNeitherAPassNorAnAlarm"}, sample: "^(term|misleading_log)$"},
-		{pkg: "protocols/maelstrom", tests: []string{"TestCorrectNodesPassAndRepeat"}, sample: "^(1|lin-kv)$"},
-		{pkg: "protocols/play/roleplay", tests: []string{"TestRounds"}, sample: "^twophase$"},
+		{pkg: "protocols/maelstrom", tests: []string{"TestCorrectNodesPassAndRepeat", "TestEachWrongNodeFailsAndCitesTheMessageAtFault"}, sample: "^(1|lin-kv)$"},
+		{pkg: "protocols/play/roleplay", tests: []string{"TestRounds", "TestVerdictsAgreeWithTheNodesData"}, sample: "^twophase$"},
 		{pkg: "protocols/search/random", tests: []string{"TestTheMistakesOfProtocolsAreFoundAndMadeSmall"}, sample: "^(no-replies|gives-up|forgets-decision)$"},
 		{pkg: "protocols/simtest", tests: []string{"TestRandomCrashesFindBugsAtASaveAndPassCorrectCode"}, sample: "^(one_save|two_saves|reply_before_saving)$"},
-		{pkg: "protocols/models/transactions/internal/db", tests: []string{"TestHermitageTable"}, sample: "^PostgreSQL_(read_committed|serializable)$"},
+		{pkg: "protocols/models/transactions/internal/db", tests: []string{"TestHermitageTable"}, sample: "^PostgreSQL_serializable$"},
+		{pkg: "protocols/models/transactions/internal/db", tests: []string{"TestCheckerAgainstSerialExecution"}},
 
 		// On many designs and seeds
 		{pkg: "protocols/compose", tests: []string{
@@ -299,6 +307,7 @@ func sweeps() []sweep {
 			"TestTheCacheScenariosHoldOnOtherSeeds",
 			"TestTheDualWriteAndTheOutboxOnOtherSeeds",
 			"TestTwoPhaseCommitExamplesOnOtherSeeds",
+			"TestTwoPhaseCommitWithACrashAtEveryStep",
 		}},
 		{pkg: "protocols/compose/edit", tests: []string{"TestRandomGesturesKeepASagaWhole", "TestSettingKeysAndConnectingCommute"}},
 		{pkg: "protocols/compose/exercise", tests: []string{"TestGradesOfMutantsAgreeWithARandomSweep"}},
@@ -308,20 +317,27 @@ func sweeps() []sweep {
 		{pkg: "web/tests/roomtest", tests: []string{"TestAClassStaysTogetherOnARandomWalk"}, sample: "^seed=1$"},
 		{pkg: browser, tests: []string{"TestAClassStaysTogetherOnARandomWalk", "TestAStudentsWorkSurvivesARandomWalk"}},
 
-		// On many pages
+		// On many pages, sizes or input devices
 		{pkg: browser, tests: []string{"TestAxeFindsNothingAndNothingScrollsSidewaysOnAnyPageOrState"},
 			sample: "^state$/^(home|teach|labs|a_sandbox|an_end_card|a_frame|a_class|a_question_at_a_seat|a_lesson_in_which_all_is_asked_and_answered)$"},
 		{pkg: browser, tests: []string{"TestNothingMovesWhileTheFigureComesAlive"}, sample: "^(home|elections|saga)$"},
+		{pkg: browser, tests: []string{"TestChallengesAreWonByHandOnAPhone"}, sample: "^(caching|fencing)$"},
+		{pkg: browser, tests: []string{"TestEveryDeedIsTheSameLineByMouseTouchAndKeyboardAndIsUndoneByAStepBack"}, sample: "^touch$"},
+		{pkg: browser, tests: []string{"TestTheProjectorViewIsLegibleFromTheBackRow"}, sample: "^nine_nodes$"},
 
 		// In Firefox and WebKit, the longest flows that browsertest or statictest has for Chromium
 		{pkg: "web/tests/crosstest", tests: []string{
 			"TestEveryBrowserCausesWriteSkewAndRerunsItAtSerializable",
 			"TestEveryBrowserDragsAPinAndMovesItByKeys",
+			"TestEveryBrowserEditsADesign",
+			"TestEveryBrowserEditsHandsInAndGradesALab",
 			"TestEveryBrowserFindsABadRunAndChartsHowLikelyItWas",
 			"TestEveryBrowserFollowsALostOrderAndFixesTheCheckout",
 			"TestEveryBrowserNamesTheLineOfAPastedConfigurationThatLosesData",
 			"TestEveryBrowserOpensAnExportedSite",
+			"TestEveryBrowserOpensAndSearchesARecording",
 			"TestEveryBrowserRunsAnExperimentAndShowsAnExample",
+			"TestEveryBrowserSavesARunAsOneFileAndOpensItFromADisk",
 		}},
 	}
 }
