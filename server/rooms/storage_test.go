@@ -37,8 +37,8 @@ func TestADeadlineOnASlowDiskSharesItsSyncs(t *testing.T) {
 	t.Parallel()
 	server, s := newCourseServer(t, t.TempDir())
 	trace := filepath.Join(t.TempDir(), "trace")
-	// A sync must outlast several requests, and under the race detector a busy machine takes about 10 ms for one.
-	server.wrapper = traced(t, trace, "delay_exit=100000")
+	// A sync must outlast several requests, and under the race detector a busy machine takes up to 40 ms for one.
+	server.wrapper = traced(t, trace, "delay_exit=200000")
 	server.start()
 	teacher := s.assigned("")
 	students := make([]assignments.Request, 200)

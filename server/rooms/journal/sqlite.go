@@ -17,10 +17,14 @@ import (
 )
 
 const (
+	// A group takes writes for as long as the last commit took, within these limits. On a slow disk, shorter groups would
+	// spend most of their time in syncs.
+	minGroupTime = 25 * time.Millisecond
+	maxGroupTime = 500 * time.Millisecond
+
 	readers   = 4
-	groupTime = 25 * time.Millisecond // after which a commit takes no more writes
-	flushTime = 5 * time.Second       // from a write until the WAL is emptied, with any deleted text in it
-	freePages = 4096                  // that one flush gives back to the disk
+	flushTime = 5 * time.Second // from a write until the WAL is emptied, with any deleted text in it
+	freePages = 4096            // that one flush gives back to the disk
 
 	// The busy timeout is how long a flush waits for the readers.
 	writerPragmas = `PRAGMA synchronous = FULL; PRAGMA fullfsync = ON; PRAGMA secure_delete = ON; PRAGMA temp_store = MEMORY;
@@ -37,6 +41,8 @@ type sqlite struct {
 
 	turns chan *turn  // to run
 	jobs  chan func() // for run to do between two commits
+
+	commitTime time.Duration // of the last commit that wrote something; only for run
 
 	// The connections are replaced only by run, with swapping locked. Readers share that lock.
 	swapping sync.RWMutex
@@ -271,7 +277,7 @@ func (s *sqlite) commit(first *turn) {
 			break
 		}
 	}
-	changed := s.writer.TotalChanges() != changes
+	changed, ended := s.writer.TotalChanges() != changes, time.Now()
 	if err == nil && changed {
 		err = s.writer.exec(`UPDATE store SET commits = $1`, s.commits+1)
 	}
@@ -281,6 +287,7 @@ func (s *sqlite) commit(first *turn) {
 	if err != nil {
 		_ = s.writer.exec(`ROLLBACK`) // SQLite may have done so
 	} else if changed {
+		s.commitTime = time.Since(ended)
 		s.commits++
 		_ = writeWitness(s.witness, s.commits) // a witness may be behind
 	}
@@ -291,7 +298,7 @@ func (s *sqlite) commit(first *turn) {
 
 // waiting returns the next turn for a group, or nil.
 func (s *sqlite) waiting(began time.Time) *turn {
-	if time.Since(began) > groupTime {
+	if time.Since(began) > min(max(s.commitTime, minGroupTime), maxGroupTime) {
 		return nil
 	}
 	select {
