@@ -14,6 +14,8 @@ import { bars, barsKey } from "./votes";
 /** So many lines of time have room beside a run, with curves under them or without; and so wide a page has room for both. */
 const linesMost = { curves: 4, time: 8 };
 const besideMin = 680;
+/** In characters. In the projector's large type, a longer option leaves no room for a bar beside it. */
+const inlineOptionMax = 10;
 
 /** How many lines a run's time has: a crowd has one. */
 function linesOf({ decl, frame }: View): number {
@@ -64,7 +66,7 @@ export class Screen implements Face {
     setAttr(lab, "data-beside", beside);
     lab.toggleAttribute("data-staged", staged);
     this.#words.hidden = !q && !tried;
-    if (q) fill(this.#words, h("h2", { class: "ql-asked" }, h("bdi", {}, q.text)), bars(q, view));
+    if (q) fill(this.#words, h("h2", { class: "ql-asked" }, h("bdi", {}, q.text)), bars(q, view, inlineOptionMax));
     else if (tried) fill(this.#words, ...this.#tried(tried));
     // Where there is something else beside the run, the way in stands above it.
     const above = this.#width > 0 && beside !== "joins", joins = this.#invitation.element, place = above ? this.places.hands : this.#element;

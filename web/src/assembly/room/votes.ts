@@ -17,11 +17,8 @@ export function sign(option: string, view: View | undefined, r: number): SVGSVGE
   return glyph(shapeOf(view.decl, n.status, n.role), { r, crashed: hasFlag(n, "crashed"), ...(epoch ? { epoch } : {}) });
 }
 
-/** A longer option has a line of its own. */
-const wide = 16;
-
-/** Bars of what was answered; of what is open, where they will be. */
-export function bars({ is, options, counts = [], mine, right, review }: Question, view?: View): HTMLElement {
+/** Bars of what was answered; of what is open, where they will be. If an option has more characters than wide, each bar gets a line. */
+export function bars({ is, options, counts = [], mine, right, review }: Question, view?: View, wide = 16): HTMLElement {
   const held = review?.held ?? 0, all = counts.reduce((sum, n) => sum + n, held), most = Math.max(...counts, 0);
   const row = (label: HTMLElement, text: string, n: number, look?: string): HTMLElement => {
     const bar = h("span", { class: is === "shown" ? "bar" : "bar hid" });
@@ -29,7 +26,8 @@ export function bars({ is, options, counts = [], mine, right, review }: Question
     return h("li", { class: look }, label, bar, is === "shown" ? h("span", { class: "num" }, h("span", { class: "ql-vh" }, Say.votes(text, n)), h("span", { "aria-hidden": "true" }, String(n))) : h("span", { class: "faint" }, "?"));
   };
   const heldLabel = options.length ? Words.otherAnswers : Words.writtenAnswers;
-  return h("ul", { class: options.some((option) => option.length > wide) ? "ql-votes long" : "ql-votes" }, ...options.map((option, i) => {
+  const long = options.some((option) => option.length + (option === right ? Words.right.length : 0) > wide);
+  return h("ul", { class: long ? "ql-votes long" : "ql-votes" }, ...options.map((option, i) => {
     const n = counts[i] ?? 0;
     const label = h("span", { class: (right === undefined ? most > 0 && n === most : right === option) ? "most" : undefined }, is === "shown" ? null : sign(option, view, 6), named(option), mine === option ? h("small", {}, Words.youAre) : null, right === option ? h("b", { class: "good" }, icon("ok"), Words.right) : null);
     return row(label, option, n, right === option ? "right" : undefined);
