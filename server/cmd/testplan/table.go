@@ -253,7 +253,7 @@ func suites() []suite {
 		{name: "browser-appearance", pkg: browser, tests: []string{"aids_test.go", "axe_glossary_test.go", "faultless_test.go", "looks_test.go", "bulk_traffic_test.go", "spacetime_test.go", "still_test.go", "thumb_reach_test.go"}},
 		{name: "browser-embedding", pkg: browser, tests: []string{"abroad_test.go", "embed_test.go", "embedded_sandbox_test.go", "hosts_test.go", "late_styles_test.go", "moved_test.go", "sandbox_test.go", "under_base_path_test.go"}},
 		{name: "browser-lessons", pkg: browser, tests: []string{"assigned_lesson_test.go", "challenge_test.go", "experiment_test.go", "figure_fit_test.go", "following_test.go", "interview_test.go", "lesson_test.go", "lesson_outline_test.go", "lessons_test.go", "reading_test.go", "sleep_test.go", "steps_test.go", "thumb_reach_test.go"}},
-		{name: "browser-labs", pkg: browser, tests: []string{"assign_test.go", "hand_in_test.go", "lab_test.go", "program_test.go", "student_home_test.go"}},
+		{name: "browser-labs", pkg: browser, tests: []string{"assign_test.go", "hand_in_test.go", "lab_test.go", "program_test.go", "student_home_test.go", "work_walk_test.go"}},
 		{name: "browser-systems", pkg: browser, tests: []string{"design_diagram_test.go", "design_exercise_test.go", "design_run_test.go", "design_test.go", "follow_test.go", "system_test.go"}},
 		{name: "browser-links", pkg: browser, tests: []string{"links_test.go", "one_file_test.go", "pictures_test.go", "share_test.go"}},
 		{name: "browser-pages", pkg: browser, tests: []string{"evidence_test.go", "find_test.go", "first_test.go", "gallery_test.go", "home_test.go", "map_test.go", "old_browser_test.go", "pages_test.go", "partial_page_test.go"}},
@@ -269,7 +269,7 @@ func suites() []suite {
 		{name: "browser-rooms", pkg: "web/tests/roomtest", tests: []string{"class_walk_test.go"}},
 		{name: "browser-room-entry", pkg: browser, tests: []string{"desk_test.go", "door_test.go", "plan_test.go"}},
 		{name: "browser-rooms", pkg: browser, tests: []string{
-			"delivery_test.go", "poll_answer_test.go", "named_poll_test.go", "question_focus_test.go", "door_test.go", "ended_test.go", "faces_test.go", "guests_test.go", "late_test.go", "locks_test.go",
+			"delivery_test.go", "poll_answer_test.go", "poll_bars_test.go", "named_poll_test.go", "question_focus_test.go", "door_test.go", "ended_test.go", "faces_test.go", "guests_test.go", "late_test.go", "locks_test.go",
 			"invite_test.go", "class_drawer_test.go", "markup_test.go", "meeting_test.go", "moments_test.go", "onward_test.go", "places_test.go", "plan_test.go", "projector_test.go", "roles_test.go",
 			"planned_challenge_test.go", "planned_run_test.go", "presence_test.go", "gradebook_test.go", "results_test.go", "together_test.go", "rooms_test.go", "silence_test.go", "staged_room_test.go", "tables_test.go", "teaching_plan_test.go", "upgrade_test.go", "client_address_test.go",
 		}},
